@@ -160,6 +160,7 @@ export function adaptHost(source: Schemas["Host"]): Host {
     accelerator: capacity.accelerator ?? null,
     vmCount: source.vmCount,
     rack: source.rack ?? "",
+    site: source.site ?? "",
     work: source.work ?? null,
     version: source.agent.version ?? null,
   };
@@ -258,6 +259,7 @@ export function adaptCluster(source: Schemas["Cluster"]): Cluster {
     name: source.name,
     networks: source.networks ?? [],
     racks: source.racks ?? [],
+    sites: source.sites ?? [],
     haMode: source.haMode ?? "active",
     leaseProfile: source.lease.profile,
     expiryMillis: source.lease.expiryMillis,

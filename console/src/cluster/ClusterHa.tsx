@@ -12,6 +12,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Cluster } from "../model/types";
 import { ReserveButton } from "../readiness/ReserveForm";
+import { ClusterSites } from "./ClusterSites";
 import { pauseHa, resumeHa } from "./clusterActions";
 
 const pageSize = 25;
@@ -40,10 +41,12 @@ export function ClusterHa({ cluster, raw }: { cluster: Cluster; raw: Schemas["Cl
             lines={[
               [words.t("reserve.hosts"), reserve.hosts],
               [words.t("reserve.rack"), words.t(reserve.rack ? "thing.yes" : "thing.no")],
+              [words.t("reserve.site"), words.t(reserve.site ? "thing.yes" : "thing.no")],
               [words.t("reserve.admission"), words.t(`reserve.${reserve.admission ?? "warn"}`)],
             ]}
           />
         </Panel>
+        {cluster.sites.length > 1 ? <ClusterSites cluster={raw} /> : null}
       </div>
       <Priorities cluster={cluster} />
     </div>

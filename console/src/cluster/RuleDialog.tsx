@@ -1,19 +1,21 @@
 import { Form, Input, InputNumber, Radio, Select } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
+import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
 import { nameRules } from "../common/names";
 import { useHostChoice } from "../common/useHostChoice";
 import { VmSelect } from "../common/VmSelect";
 import { useWords } from "../common/Words";
-import { loadRules, type Rule } from "./RulesOf";
+import { kindOf, loadRules, type Rule } from "./RulesOf";
 
 /** VMs by their ids, hosts by their names. */
 interface Typed {
   name: string;
-  kind: Schemas["RuleKind"];
+  kind: ReturnType<typeof kindOf>;
   strict: boolean;
   vms: string[];
   hosts: string[];
+  sites: string[];
   priorities?: Record<string, number | null>;
   vm: string;
   dependsOn: string[];
@@ -22,8 +24,11 @@ interface Typed {
 const kinds = ["apart", "together", "vm-host", "depends-on"] as const;
 const ids = (vms: readonly Schemas["Reference"][] = []) => vms.map(({ id }) => id);
 
-function bodyOf({ kind, strict, vms, hosts, priorities, vm, dependsOn }: Typed): Schemas["RuleChange"] {
+function bodyOf({ kind, strict, vms, hosts, sites, priorities, vm, dependsOn }: Typed): Schemas["RuleChange"] {
   if (kind === "depends-on") return { kind, vm, dependsOn };
+  if (kind === "apart-sites") return { kind: "apart", strict, vms, bySite: true };
+  if (kind === "vm-site")
+    return { kind: "vm-host", strict, vms, sites: sites.map((site) => ({ site, priority: priorities?.[site] ?? 0 })) };
   if (kind !== "vm-host") return { kind, strict, vms };
   return { kind, strict, vms, hosts: hosts.map((host) => ({ host, priority: priorities?.[host] ?? 0 })) };
 }
@@ -36,15 +41,23 @@ export function RuleDialog({ things, onClose }: { things: readonly Rule[]; onClo
   const [form] = Form.useForm<Typed>();
   const initial = {
     name: rule.name,
-    kind: rule.kind,
+    kind: kindOf(rule),
     strict: rule.strict ?? true,
     vms: ids(rule.vms),
     hosts: rule.hosts?.map(({ host }) => host.name) ?? [],
-    priorities: Object.fromEntries(rule.hosts?.map(({ host, priority }) => [host.name, priority]) ?? []),
+    sites: rule.sites?.map(({ site }) => site) ?? [],
+    priorities: Object.fromEntries(
+      rule.sites?.map(({ site, priority = 0 }) => [site, priority]) ??
+        rule.hosts?.map(({ host, priority }) => [host.name, priority]) ??
+        [],
+    ),
     vm: rule.vm?.id,
     dependsOn: ids(rule.dependsOn),
   };
-  const { kind, strict, hosts } = { ...initial, ...Form.useWatch([], { form, preserve: true }) };
+  const { kind, strict, hosts, sites } = { ...initial, ...Form.useWatch([], { form, preserve: true }) };
+  const known = useLive().clusters.find(({ id }) => id === cluster)?.sites ?? [];
+  const offered = known.length > 1 || rule.kind !== initial.kind ? [...kinds, "apart-sites", "vm-site"] : kinds;
+  const places = kind === "vm-host" ? hosts : kind === "vm-site" ? sites : undefined;
   const choice = useHostChoice(cluster);
   const save = async (typed: Typed) => {
     const { name } = typed;
@@ -68,7 +81,7 @@ export function RuleDialog({ things, onClose }: { things: readonly Rule[]; onClo
         <Input />
       </Form.Item>
       <Form.Item name="kind" label={words.t("rules.kind")}>
-        <Select options={kinds.map((value) => ({ value, label: words.t(`rules.kinds.${value}`) }))} />
+        <Select options={offered.map((value) => ({ value, label: words.t(`rules.kinds.${value}`) }))} />
       </Form.Item>
       {kind === "depends-on" ? (
         <>
@@ -80,12 +93,7 @@ export function RuleDialog({ things, onClose }: { things: readonly Rule[]; onClo
           </Form.Item>
         </>
       ) : (
-        <Form.Item
-          name="vms"
-          label={words.t("thing.vms")}
-          rules={kind === "vm-host" ? required : two}
-          validateTrigger={[]}
-        >
+        <Form.Item name="vms" label={words.t("thing.vms")} rules={places ? required : two} validateTrigger={[]}>
           <VmSelect cluster={cluster} mode="multiple" />
         </Form.Item>
       )}
@@ -94,14 +102,19 @@ export function RuleDialog({ things, onClose }: { things: readonly Rule[]; onClo
           <Select mode="multiple" options={choice.hosts.map(({ name }) => ({ value: name }))} {...choice.searching} />
         </Form.Item>
       ) : null}
-      {kind === "vm-host" && hosts.length > 1
-        ? hosts.map((name, index) => (
+      {kind === "vm-site" ? (
+        <Form.Item name="sites" label={words.t("rules.sites")} rules={required}>
+          <Select mode="multiple" options={known.map((value) => ({ value }))} />
+        </Form.Item>
+      ) : null}
+      {places && places.length > 1
+        ? places.map((name, index) => (
             <Form.Item
               key={name}
               name={["priorities", name]}
               layout="horizontal"
               label={words.t("rules.preference", { name })}
-              extra={index === hosts.length - 1 ? words.t("rules.preferenceHelp") : undefined}
+              extra={index === places.length - 1 ? words.t("rules.preferenceHelp") : undefined}
             >
               <InputNumber min={0} max={1000} precision={0} placeholder="0" />
             </Form.Item>

@@ -92,7 +92,7 @@ export function RulesOf({ cluster, vm }: { cluster: string; vm?: string }) {
         locale={{ emptyText: words.t("rules.none") }}
         columns={[
           { title: words.t("table.name"), render: (_, rule) => <strong>{rule.name}</strong> },
-          { title: words.t("rules.kind"), render: (_, rule) => words.t(`rules.kinds.${rule.kind}`) },
+          { title: words.t("rules.kind"), render: (_, rule) => words.t(`rules.kinds.${kindOf(rule)}`) },
           { title: words.t("thing.vms"), className: "wrap", render: (_, rule) => <Members rule={rule} /> },
           {
             title: words.t("rules.strength"),
@@ -106,12 +106,17 @@ export function RulesOf({ cluster, vm }: { cluster: string; vm?: string }) {
   );
 }
 
+/** People choose a rule by site as a kind of its own. */
+export const kindOf = (rule: Rule): Rule["kind"] | "apart-sites" | "vm-site" =>
+  rule.bySite ? "apart-sites" : rule.sites?.length ? "vm-site" : rule.kind;
+
 function Members({ rule }: { rule: Rule }) {
   const words = useWords();
   const more = (count: number) =>
     count > mostLinks && <span>{words.t("cluster.more", { number: count - mostLinks })}</span>;
   const vms = rule.dependsOn?.length ? rule.dependsOn : (rule.vms ?? []);
-  const hosts = rule.hosts ?? [];
+  const sites = rule.sites ?? [];
+  const hosts = sites.length ? [] : (rule.hosts ?? []);
   return (
     <div className="link-list">
       {rule.vm ? <VmLink vm={rule.vm} /> : null}
@@ -120,7 +125,10 @@ function Members({ rule }: { rule: Rule }) {
         <VmLink key={vm.id} vm={vm} />
       ))}
       {more(vms.length)}
-      {hosts.length ? <span className="muted">{words.t("rules.on")}</span> : null}
+      {hosts.length || sites.length ? <span className="muted">{words.t("rules.on")}</span> : null}
+      {sites.map(({ site, priority }) => (
+        <span key={site}>{priority ? `${site} (${priority})` : site}</span>
+      ))}
       {hosts.slice(0, mostLinks).map(({ host, priority }) => (
         <HostLink key={host.id} host={host}>
           {priority ? `${host.name} (${priority})` : host.name}

@@ -55,16 +55,26 @@ export function AddressField() {
   );
 }
 
-export function RackDialog({ things: hosts, onClose }: Props) {
+export const RackDialog = (props: Props) => <PlaceDialog {...props} level="rack" />;
+export const SiteDialog = (props: Props) => <PlaceDialog {...props} level="site" />;
+
+function PlaceDialog({ things: hosts, onClose, level }: Props & { level: "rack" | "site" }) {
   const words = useWords();
   const outcome = useOutcome();
-  const racks = new Set(useLive().clusters.flatMap((cluster) => cluster.racks));
-  const save = async ({ rack = "" }: { rack?: string }) =>
-    void (await outcome.each(words.t("hostAction.rack"), hosts, (host) => change(host, { rack: rack.trim() })));
+  const known = new Set(useLive().clusters.flatMap((cluster) => cluster[`${level}s`]));
+  const save = async (typed: { rack?: string; site?: string }) =>
+    void (await outcome.each(words.t(`hostAction.${level}`), hosts, (host) =>
+      change(host, { [level]: (typed[level] ?? "").trim() }),
+    ));
   return (
-    <FormDialog title={useTitle("rack", hosts)} initial={{ rack: hosts[0]?.rack ?? "" }} save={save} onClose={onClose}>
-      <Form.Item name="rack" label={words.t("hostPage.rack")} extra={words.t("hostForm.rackHelp")}>
-        <AutoComplete options={[...racks].map((value) => ({ value }))} showSearch={{ filterOption: true }} />
+    <FormDialog
+      title={useTitle(level, hosts)}
+      initial={{ [level]: hosts[0]?.[level] ?? "" }}
+      save={save}
+      onClose={onClose}
+    >
+      <Form.Item name={level} label={words.t(`hostPage.${level}`)} extra={words.t(`hostForm.${level}Help`)}>
+        <AutoComplete options={[...known].map((value) => ({ value }))} showSearch={{ filterOption: true }} />
       </Form.Item>
     </FormDialog>
   );

@@ -75,6 +75,7 @@ export function HostSummary({ host, raw }: Props) {
             ...(raw.moveAddress ? [[words.t("health.moveAddress"), raw.moveAddress] as const] : []),
             [words.t("hostPage.accelerator"), accelerator],
             [words.t("hostPage.rack"), raw.rack],
+            [words.t("hostPage.site"), raw.site],
             [words.t("hostPage.version"), host.version],
           ]}
         />
@@ -241,6 +242,9 @@ export function HostSettings({ host, raw }: Props) {
       </Panel>
       <Panel {...panel("rack", words.t("hostPage.rack"))}>
         <p className={raw.rack ? "" : "muted"}>{raw.rack || words.t("hostPage.noRack")}</p>
+      </Panel>
+      <Panel {...panel("site", words.t("hostPage.site"))}>
+        <p className={raw.site ? "" : "muted"}>{raw.site || words.t("hostPage.noSite")}</p>
       </Panel>
     </div>
   );

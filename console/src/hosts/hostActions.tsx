@@ -103,6 +103,14 @@ export const hostActions: Action<Host>[] = [
     Dialog: lazy(async () => ({ default: (await forms()).RackDialog })),
   },
   {
+    key: "site",
+    label: (words) => words.t("hostAction.site"),
+    group: "settings",
+    isForMany: true,
+    isShown: mayChangeHosts,
+    Dialog: lazy(async () => ({ default: (await forms()).SiteDialog })),
+  },
+  {
     key: "networks",
     label: (words) => words.t("hostAction.networks"),
     group: "settings",

@@ -71,6 +71,10 @@ export const datastoresEn = {
   osdUp: "osd.{{id}} is up",
   osdDown: "osd.{{id}} is down",
   inPlace: "Replicas in place",
+  stretch: {
+    "both-sites": "Stretch mode: both sites hold the data.",
+    "one-site": "Stretch mode: one site is lost, or still catching up.",
+  },
   recovery: "Recovering {{rate}} a second",
   chapUsername: "CHAP user",
   chapPassword: "CHAP password",
@@ -157,6 +161,7 @@ export const datastoresZh = {
   osdUp: "osd.{{id}} 在线",
   osdDown: "osd.{{id}} 离线",
   inPlace: "副本完整度",
+  stretch: { "both-sites": "延伸模式：两个站点都保存有数据。", "one-site": "延伸模式：一个站点已失联或仍在同步。" },
   recovery: "正在恢复，每秒 {{rate}}",
   chapUsername: "CHAP 用户",
   chapPassword: "CHAP 密码",

@@ -64,6 +64,7 @@ export interface Host {
   /** With those that are moving there. */
   vmCount: number;
   rack: string;
+  site: string;
   /** Maintenance, or an orderly shutdown or reboot, and how far it is. */
   work: Schemas["HostWork"] | null;
   version: string | null;
@@ -217,6 +218,7 @@ export interface Cluster {
   /** Those that any of its hosts has. */
   networks: readonly string[];
   racks: readonly string[];
+  sites: readonly string[];
   haMode: Schemas["HaMode"];
   leaseProfile: string;
   /** Milliseconds of silence after which a lease is proven expired (E of the safety argument). */

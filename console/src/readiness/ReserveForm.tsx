@@ -60,6 +60,9 @@ function ReserveForm({ cluster, onClose }: { cluster: string; onClose: () => voi
           <Form.Item name="rack" valuePropName="checked">
             <Checkbox>{words.t("reserve.rack")}</Checkbox>
           </Form.Item>
+          <Form.Item name="site" valuePropName="checked">
+            <Checkbox>{words.t("reserve.site")}</Checkbox>
+          </Form.Item>
           <Form.Item name="admission" label={words.t("reserve.admission")} extra={words.t("reserve.hint")}>
             <Radio.Group
               options={[

@@ -51,7 +51,7 @@ function Play({ cluster }: { cluster: string }) {
       ),
   });
   const { hosts, searching } = useHostChoice(cluster);
-  const { racks = [], networks = [] } = useLive().clusters.find(({ id }) => id === cluster) ?? {};
+  const { racks = [], sites = [], networks = [] } = useLive().clusters.find(({ id }) => id === cluster) ?? {};
   const { datastores = [], switches = [] } = parts.data ?? {};
   const error = play.error ?? parts.error;
   const one = (name: keyof Question, names: readonly (string | undefined)[]) => (
@@ -65,8 +65,9 @@ function Play({ cluster }: { cluster: string }) {
     </Form.Item>
   );
   const hasChanges = asked?.tryChanges && Object.keys(requestOf(asked.changes)).length > 0;
-  const hasFailure = plane !== "power" || asked?.hosts?.length || asked?.rack || asked?.leader || asked?.standby;
-  const isEmpty = !hasChanges && !hasFailure;
+  const hasFailure =
+    plane !== "power" || asked?.hosts?.length || asked?.site || asked?.rack || asked?.leader || asked?.standby;
+  const isEmpty = (!hasChanges && !hasFailure) || (plane === "link" && !asked?.site);
   return (
     <>
       <section className="ready-card">
@@ -85,6 +86,7 @@ function Play({ cluster }: { cluster: string }) {
                 options={[
                   ...planes.map((value) => ({ value, label: words.plane(value) })),
                   { value: "networks", label: words.t("whatIf.networks") },
+                  ...(sites.length > 1 ? [{ value: "link", label: words.t("whatIf.link") }] : []),
                 ]}
               />
             </Form.Item>
@@ -92,12 +94,15 @@ function Play({ cluster }: { cluster: string }) {
               <Select
                 mode="multiple"
                 style={{ width: 280 }}
-                placeholder={plane === "power" || asked?.rack ? "" : words.t("whatIf.allHosts")}
+                placeholder={
+                  plane === "power" || plane === "link" || asked?.site || asked?.rack ? "" : words.t("whatIf.allHosts")
+                }
                 {...searching}
                 options={hosts.map(({ name }) => ({ value: name }))}
               />
             </Form.Item>
             {racks.length > 0 ? one("rack", racks) : null}
+            {sites.length > 0 ? one("site", sites) : null}
             {plane === "storage"
               ? one(
                   "datastore",

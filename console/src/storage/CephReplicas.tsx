@@ -36,6 +36,7 @@ function Replicas({ status }: { status: Status }) {
   return (
     <Flex vertical gap="small">
       <span>{words.t("datastores.replicas", { replicas: status.replicas, least: status.minReplicas })}</span>
+      {status.stretch ? <span>{words.t(`datastores.stretch.${status.stretch}`)}</span> : null}
       <Flex wrap gap="small">
         {hosts.map((host) => (
           <Card key={host} size="small" type="inner" title={host} style={{ minWidth: 160 }}>

@@ -180,6 +180,34 @@ export async function rulesAndPriorities({ person, manager }) {
   assert.equal((await manager.get("/vms/one")).priority, "high");
 }
 
+export async function stretchedCluster({ person, manager }) {
+  await manager.addVm("resident");
+  await manager.patch("/hosts/host2", { site: "south" });
+  try {
+    await person.open("/hosts");
+    await person.rightClick(person.row("host1"), "site");
+    await person.fill({ "hostPage.site": "north" });
+    await person.submit("HostForms PATCH /hosts/{host}");
+    await person.open(`${cluster}?tab=rules`);
+    await person.button("rules.add").click();
+    await person.fill({ "table.name": "at-home" });
+    await person.choose(person.field("rules.kind"), person.text("rules.kinds.vm-site"));
+    await person.choose(person.field("thing.vms"), "resident");
+    await person.choose(person.field("rules.sites"), "north");
+    await person.submit("RuleDialog PUT /clusters/{cluster}/rules/{rule}");
+    assert.deepEqual((await manager.get(`${cluster}/rules/at-home`)).sites, [{ site: "north", priority: 0 }]);
+    await manager.delete(`${cluster}/rules/at-home`);
+
+    await person.tab("clusterPage.ha");
+    await person.button("clusterPage.managementSite").click();
+    await person.fill({ "table.address": "10.77.1.4", "hostPage.site": "third" });
+    await person.submit("ClusterSites PATCH /clusters/{cluster}");
+    await person.sees("10.77.1.4");
+  } finally {
+    for (const host of ["host1", "host2"]) await manager.patch(`/hosts/${host}`, { site: "" });
+  }
+}
+
 export async function pauseAndSettings({ person, manager }) {
   const before = await manager.get(cluster);
   await person.open(`${cluster}?tab=settings`);

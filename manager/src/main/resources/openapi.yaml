@@ -5050,11 +5050,13 @@ components:
         name: {type: string}
         networks: {type: array, items: {type: string}, description: Those that any of its hosts has}
         racks: {type: array, items: {type: string}, description: Those in which its hosts stand}
+        sites: {type: array, items: {type: string}, description: 'Those at which its hosts stand. With two or more, the cluster is stretched'}
         lease: {$ref: '#/components/schemas/Lease'}
         acceptWithoutWatchdog: {type: boolean, description: 'Accept an expired lease as proof for hosts without a watchdog (weaker bound)'}
         shutdownPolicy: {$ref: '#/components/schemas/ShutdownPolicy'}
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
         hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
+        managementSites: {type: object, additionalProperties: {type: string}, description: 'By address, the site of each management node or arbiter that is no host. A change keeps the other addresses; an empty site removes one'}
         moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
@@ -5081,6 +5083,7 @@ components:
         shutdownPolicy: {$ref: '#/components/schemas/ShutdownPolicy'}
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
         hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
+        managementSites: {type: object, additionalProperties: {type: string}, description: 'By address, the site of each management node or arbiter that is no host. A change keeps the other addresses; an empty site removes one'}
         moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
@@ -5125,6 +5128,7 @@ components:
       properties:
         hosts: {type: integer, minimum: 0, maximum: 3, description: So many hosts may fail together}
         rack: {type: boolean, description: All hosts of any one rack may fail together}
+        site: {type: boolean, description: All hosts of any one site may fail together}
         admission: {type: string, enum: [warn, refuse], description: What happens to a start that leaves the reserve unproven. Restarts by HA are never refused}
     Brake:
       type: object
@@ -5142,6 +5146,7 @@ components:
         shutdownPolicy: {$ref: '#/components/schemas/ShutdownPolicy'}
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
         hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
+        managementSites: {type: object, additionalProperties: {type: string}, description: 'By address, the site of each management node or arbiter that is no host. A change keeps the other addresses; an empty site removes one'}
         moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
@@ -5286,6 +5291,12 @@ components:
             properties: {host: {$ref: '#/components/schemas/Reference'}, priority: {type: integer}}
         vm: {$ref: '#/components/schemas/Reference', description: 'depends-on: the VM that waits'}
         dependsOn: {type: array, items: {$ref: '#/components/schemas/Reference'}}
+        bySite: {type: boolean, description: 'apart: at different sites'}
+        sites: {type: array, items: {$ref: '#/components/schemas/SitePriority'}, description: 'vm-host: the rule names these, and `hosts` are their present hosts'}
+    SitePriority:
+      type: object
+      required: [site]
+      properties: {site: {type: string}, priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: Higher is preferred}}
     RuleChange:
       type: object
       required: [kind]
@@ -5302,6 +5313,8 @@ components:
             properties: {host: {type: string, description: Name or id}, priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: Higher is preferred}}
         vm: {type: string}
         dependsOn: {type: array, items: {type: string}}
+        bySite: {type: boolean, description: 'apart: at different sites'}
+        sites: {type: array, items: {$ref: '#/components/schemas/SitePriority'}, description: 'vm-host: in place of `hosts`'}
     PlacementScore:
       type: string
       description: |
@@ -5493,6 +5506,7 @@ components:
         cluster: {$ref: '#/components/schemas/Reference'}
         address: {type: string}
         rack: {type: string, description: 'Name of its rack; empty: not known'}
+        site: {type: string, description: 'Its site in a stretched cluster; empty: not known'}
         leaseSlot: {type: integer}
         initiator: {type: string, description: 'The iSCSI name by which this host logs in to storage, for an array''s access list'}
         networks: {type: array, items: {$ref: '#/components/schemas/HostNetwork'}}
@@ -5673,6 +5687,7 @@ components:
         name: {type: string}
         address: {type: string}
         rack: {type: string, description: 'Name of its rack; empty: not known'}
+        site: {type: string, description: 'Its site in a stretched cluster; empty: not known'}
         bmc: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/NewBmc'}]}
         networks: {type: array, items: {$ref: '#/components/schemas/HostNetwork'}}
     Enrolment:
@@ -5774,6 +5789,7 @@ components:
         replicas: {type: integer}
         minReplicas: {type: integer, description: With fewer replicas the pool stands still}
         failureDomain: {type: string}
+        stretch: {type: string, enum: [both-sites, one-site], description: Only in stretch mode. `one-site` lasts until the other has caught up}
         degradedShare: {type: number, description: 'Share of missing replicas in the whole Ceph cluster, 0 to 1'}
         recoveryBytesPerSecond: {type: integer}
         osds:
@@ -6052,9 +6068,10 @@ components:
     WhatIf:
       type: object
       properties:
-        hosts: {type: array, items: {type: string}, description: 'They lose the plane. Without hosts and rack: none lose power, all lose any other plane'}
+        hosts: {type: array, items: {type: string}, description: 'They lose the plane. Without hosts, rack and site: none lose power, all lose any other plane'}
         rack: {type: string, description: Its hosts lose the plane}
-        plane: {type: string, enum: [power, management, storage, business, networks], description: 'Power if left out. `networks` is a physical switch that carries management, storage and business'}
+        site: {type: string, description: 'Its hosts lose the plane. With power, networks or link, its management nodes and arbiter are lost too'}
+        plane: {type: string, enum: [power, management, storage, business, networks, link], description: 'Power if left out. `link` cuts `site` off, and the storage goes on without it. `networks` is a physical switch that carries management, storage and business'}
         datastore: {type: string, description: 'With the plane storage: only this one'}
         network: {type: string, description: 'With the plane business: only this one'}
         switch: {type: string, description: 'With the plane business: the port groups of this distributed switch'}
@@ -6347,7 +6364,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, stretch, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:

@@ -53,6 +53,9 @@ public sealed interface Event {
     /** A BMC has told the GUID of its machine: 32 small hexadecimal digits, in the order in which it sent the bytes. */
     record BmcIdentified(Now now, HostId host, Bmc bmc, String guid) implements Event {}
 
+    /** Ceph has told whether a pool in stretch mode rests on one site. That lasts until the other has caught up. */
+    record PoolRead(Now now, DatastoreId datastore, boolean siteLost) implements Event {}
+
     /** A BMC has told all that is wrong with its host's hardware. */
     record HardwareRead(Now now, HostId host, List<HardwareFault> faults) implements Event {}
 

@@ -101,6 +101,7 @@ class HostAddressTest {
                         host.networks(),
                         host.admin(),
                         host.rack(),
+                        host.site(),
                         host.qualification()))))
                 .isNull();
     }

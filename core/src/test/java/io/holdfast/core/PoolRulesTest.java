@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class PoolRulesTest {
     private static PoolFacts pool(int replicas, int least, String domain, String... shared) {
-        return new PoolFacts(replicas, least, domain, 30_000, List.of(shared));
+        return new PoolFacts(replicas, least, domain, 30_000, List.of(shared), null);
     }
 
     private static List<Message> breaches(PoolFacts pool, LeaseProfile lease) {
@@ -59,5 +59,22 @@ class PoolRulesTest {
 
         world.request(new Request.SetAdminState(World.host(1), AdminState.ENABLED));
         assertThat(whole.canSpare(world.state, World.host(2))).isTrue();
+    }
+
+    private static List<Message> stretched(int size, int least, int perSite, boolean siteLost) {
+        return breaches(
+                new PoolFacts(size, least, "host", 30_000, List.of(), new PoolFacts.Stretch(perSite, siteLost)),
+                LeaseProfile.ARRAY);
+    }
+
+    @Test
+    void aLostSiteIsNoWrongPool() {
+        assertThat(List.of(stretched(4, 2, 2, false), stretched(4, 1, 2, true))).containsOnly(List.of());
+        assertThat(List.of(
+                        stretched(4, 1, 2, false),
+                        stretched(4, 3, 2, false),
+                        stretched(3, 2, 2, false),
+                        stretched(4, 1, 0, true)))
+                .containsOnly(List.of(Message.ALARM_CEPH_STRETCH));
     }
 }

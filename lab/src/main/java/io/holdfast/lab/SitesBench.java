@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,13 +30,15 @@ import picocli.CommandLine.Option;
 final class SitesBench implements Callable<Integer> {
     private static final int MOST_TRIALS = 20;
 
-    private static final List<String> CASES =
-            ReplicationCase.ALL.stream().map(ReplicationCase::name).toList();
+    private static final List<String> CASES = Stream.concat(
+                    ReplicationCase.ALL.stream().map(ReplicationCase::name), StretchedLab.CASES.stream())
+            .toList();
 
     /** Cases of one place share a lab. */
     private enum Place {
         AS_ASKED,
-        FROM_CEPH
+        FROM_CEPH,
+        STRETCHED
     }
 
     @Option(names = "--trials", description = "trials of each case (default 1)")
@@ -90,7 +93,7 @@ final class SitesBench implements Callable<Integer> {
         Place place = labs.keySet().iterator().next();
         if (!LabLauncher.inside()) {
             prepare();
-            return Instance.launch(keep, false);
+            return Instance.launch(keep, place == Place.STRETCHED);
         }
         if (stay) {
             StayingSites.stay(replication(source()), terminal);
@@ -124,6 +127,9 @@ final class SitesBench implements Callable<Integer> {
 
     /** Empty when the sites that were asked for can't play that case. */
     private Optional<Place> place(String name) {
+        if (StretchedLab.CASES.contains(name)) {
+            return Optional.of(Place.STRETCHED).filter(_ -> !installed && onDirectories());
+        }
         Needs needs = ReplicationCase.named(name).needs();
         if (installed ? needs == Needs.NOTHING : needs.metBy(source(), target())) {
             return Optional.of(Place.AS_ASKED);
@@ -134,6 +140,7 @@ final class SitesBench implements Callable<Integer> {
     private SitesLab build(Place place) {
         return switch (place) {
             case AS_ASKED -> replication(source());
+            case STRETCHED -> new StretchedLab(terminal);
             case FROM_CEPH -> replication(Kind.CEPH);
         };
     }

@@ -37,6 +37,7 @@ import io.holdfast.manager.notify.NotifyFeature;
 import io.holdfast.manager.pair.ManagementRoutes;
 import io.holdfast.manager.pair.PairFeature;
 import io.holdfast.manager.pair.SetupProgram;
+import io.holdfast.manager.pair.StorageFollower;
 import io.holdfast.manager.performance.PerformanceFeature;
 import io.holdfast.manager.performance.PerformanceHistory;
 import io.holdfast.manager.pki.LazyAuthority;
@@ -105,6 +106,7 @@ record Features(
         StatusRoutes status = StatusFeature.add(frame, identity, story, arbiter, readiness, TaskRoutes.add(frame));
         ManagementRoutes management =
                 PairFeature.add(frame, supervisor, arbiter, healer, setup, leading::handOver, identity.version());
+        StorageFollower.add(frame, leading, arbiter);
         RenewalFeature.add(frame, renewal);
         ClustersFeature.add(frame, leading::createCluster);
         CephWatch ceph = DatastoresFeature.add(frame);
@@ -140,7 +142,7 @@ record Features(
         Supplier<Set<VmId>> beingRead =
                 () -> Stream.concat(backups.queue().beingBackedUp().stream(), exports.beingRead().stream())
                         .collect(Collectors.toSet());
-        readiness.judgePoolsBy(ceph::pauseMillis);
+        readiness.judgePoolsBy(ceph::facts);
         ReadinessFeature.add(frame, readiness, performance, beingRead, settings.state());
         DrillsFeature.add(frame, readiness, ceph, management, leading::handOver);
         QualifyFeature.add(frame, readiness, arbiter, ceph);

@@ -112,6 +112,16 @@ final class ClusterTrials {
         trials.type("performance host $host");
         trials.type("performance vm vm1");
         trials.type("host set host1 --rack a1", "host1");
+        trials.type("host set host1 --site north", "host1");
+        trials.type("host set host2 --site south", "host2");
+        trials.type("cluster set default --management-site 10.0.3.5=third --reserve-site false", "default");
+        trials.type("cluster show default", "10.0.3.5=third");
+        trials.type("rule sites home twin --on north=5,south --soft", "home");
+        trials.type("rule show home", "north=5 south=0");
+        trials.type("rule apart home twin imported --by-site --soft", "home");
+        trials.type("rule remove home", "home");
+        trials.type("what-if --site north --plane link", "host1").exits(0, 6);
+        trials.type("host set host2 --site north", "host2");
         trials.type("host list", "host1", "host3");
         trials.type("host show host1", "a1", "bmc-host1", "vmbr0");
         trials.type("host power-on host3", "host3");

@@ -269,6 +269,21 @@ class OpenTofuStoriesTest {
             assertThat(tofu.write(example.replace(", \"web3\"", "")).apply().succeeds())
                     .contains("1 changed, 1 destroyed");
             assertThat(rig.get("/clusters/default/rules/web-apart").path("vms")).hasSize(2);
+
+            rig.send("PATCH", "/hosts/host1", "{\"site\": \"north\"}");
+            rig.send("PATCH", "/hosts/host2", "{\"site\": \"south\"}");
+            tofu.write(example.replace(", \"web3\"", "").replace("kind = \"apart\"", "kind = \"apart\"\nby_site = true")
+                            + """
+    resource "holdfast_rule" "home" {
+      name = "home"
+      kind = "vm-host"
+      vms  = ["web1"]
+      site { name = "north" }
+    }
+    """)
+                    .apply()
+                    .succeeds();
+            tofu.plansNothing();
         }
     }
 

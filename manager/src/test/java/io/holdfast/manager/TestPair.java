@@ -8,6 +8,7 @@ import io.holdfast.manager.leadership.BootClock;
 import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
 import io.holdfast.manager.link.AgentListener;
+import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.LeadershipStore;
 import io.holdfast.manager.store.RecordJson;
@@ -144,6 +145,11 @@ final class TestPair implements AutoCloseable {
         @Override
         public LeadershipRow glimpse() {
             return inner.glimpse();
+        }
+
+        @Override
+        public void offer(AccessRecord word) {
+            inner.offer(word);
         }
 
         @Override

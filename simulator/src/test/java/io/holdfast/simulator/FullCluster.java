@@ -148,6 +148,7 @@ final class FullCluster {
                     dice.percent(5) ? List.of() : plain.networks(),
                     plain.admin(),
                     "rack" + index / 2,
+                    "",
                     Qualification.NONE));
         }
         long bytes = 18 * GIB * (count - (kind < 2 ? 2 : 1)) * dice.between(45, 95) / 100;

@@ -29,6 +29,7 @@ final class CephCluster {
     private final CephPlan plan;
     private final String name;
     private final Map<String, CephHost> hosts = new LinkedHashMap<>();
+    private boolean stretched;
 
     CephCluster(Session session, Environment environment, CephPlan plan, String name) {
         this.session = session;
@@ -39,6 +40,15 @@ final class CephCluster {
 
     String name() {
         return name;
+    }
+
+    /** It is in stretch mode, or is being built so. */
+    boolean stretched() {
+        return stretched;
+    }
+
+    void stretch() {
+        stretched = true;
     }
 
     /** The hosts that were looked at, by name. */
@@ -56,14 +66,18 @@ final class CephCluster {
 
     /** Looks at a host, and refuses it if it belongs to another Ceph cluster. */
     CephHost look(Api.Host view, List<String> disks) throws IOException {
-        CephHost host = CephHost.look(view.name(), RootShell.at(environment, view.address()), disks);
+        CephHost host = CephHost.look(view.name(), view.site(), RootShell.at(environment, view.address()), disks);
         hosts.put(host.name(), host);
+        refuseForeign(host);
+        return host;
+    }
+
+    void refuseForeign(CephHost host) {
         if (!host.found("member").isEmpty()
                 && !(host.found("member").equals(name + " " + host.name())
                         && host.found("fsid").equals(seed().found("fsid")))) {
             plan.refuse("ceph.foreign", host.name());
         }
-        return host;
     }
 
     /** Looks at the datastore's living storage hosts, and refuses a datastore that they did not build. */
@@ -75,6 +89,8 @@ final class CephCluster {
         }
         if (hosts.isEmpty() || !seed().found("fsid").equals(datastore.ceph().fsid())) {
             plan.refuse("ceph.notBuilt", name);
+        } else {
+            stretched = CephStretch.enabled(monitorMap());
         }
     }
 
@@ -108,8 +124,29 @@ final class CephCluster {
         return monitors;
     }
 
-    /** Starts monitors until there are three, and tells every host their addresses. */
-    void completeMonitors(Progress.Step step) throws IOException {
+    void enrol(CephHost host, String address, String network) throws IOException {
+        JsonNode map = monitorMap();
+        host.call(
+                "enrol",
+                name,
+                host.name(),
+                address,
+                network,
+                Json.string(map, "fsid"),
+                String.join(",", monitors(map).values()),
+                seed().ask("key", "admin_key"));
+    }
+
+    void planMonitors() {
+        if (stretched) {
+            plan.add(step -> CephStretch.completeMonitors(this, step), "ceph.step.siteMonitors");
+        } else {
+            plan.add(this::completeMonitors, "ceph.step.monitors");
+        }
+    }
+
+    /** Starts monitors until there are three. */
+    private void completeMonitors(Progress.Step step) throws IOException {
         Set<String> named = new TreeSet<>(monitors(monitorMap()).keySet());
         for (CephHost host : hosts.values()) {
             if (named.contains(host.name()) || named.size() < REPLICAS) {
@@ -118,6 +155,11 @@ final class CephCluster {
                 named.add(host.name());
             }
         }
+        tellMonitors();
+    }
+
+    /** Tells every host the addresses of the monitors. */
+    void tellMonitors() throws IOException {
         String addresses = String.join(",", monitors(monitorMap()).values());
         for (CephHost host : hosts.values()) {
             host.call("set_monitors", addresses);

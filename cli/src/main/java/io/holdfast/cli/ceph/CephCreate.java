@@ -1,12 +1,15 @@
 package io.holdfast.cli.ceph;
 
 import io.holdfast.api.Api;
+import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.client.RootShell;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,6 +34,13 @@ public final class CephCreate {
             description = "For Ceph's traffic, such as 10.0.2.0/24; default: the management network")
     String network = "";
 
+    @Option(
+            names = "--tiebreaker",
+            paramLabel = "ADDRESS",
+            description =
+                    "Stretches Ceph over the two sites of the hosts; this machine at a third site runs the fifth monitor")
+    String tiebreaker = "";
+
     @Mixin
     CephDisks disks = new CephDisks();
 
@@ -47,6 +57,7 @@ public final class CephCreate {
         disks.check(views, clusterId, ceph, plan);
         CephHost seed = ceph.seed();
         boolean added = isAdded(session, seed, plan);
+        checkMode(session, ceph, plan, added);
         String chosen = network(seed, views.getFirst(), plan);
         String address = seed.addressIn(chosen).replaceFirst("/.*", "");
         plan.add(
@@ -56,15 +67,54 @@ public final class CephCreate {
                 address,
                 chosen);
         CephDisks.planHosts(ceph, plan, chosen);
+        if (ceph.stretched()) {
+            CephHost machine =
+                    CephHost.look(CephStretch.TIEBREAKER, "", RootShell.at(root::environment, tiebreaker), List.of());
+            CephStretch.planTiebreaker(ceph, plan, machine, tiebreaker, chosen);
+        }
         plan.add(_ -> seed.call("tune"), "ceph.step.tune");
         CephDisks.planDisks(ceph, plan);
         if (!added) {
-            plan.add(_ -> addDatastore(session, ceph, clusterId), "ceph.step.pool", name);
+            plan.add(
+                    _ -> addDatastore(session, ceph, clusterId),
+                    ceph.stretched() ? "ceph.step.stretch" : "ceph.step.pool",
+                    name);
         }
         return plan.offer(consent, name);
     }
 
+    private void checkMode(Session session, CephCluster ceph, CephPlan plan, boolean added) throws IOException {
+        boolean wanted = !tiebreaker.isEmpty();
+        boolean built = added && !plan.refused();
+        if (built
+                ? CephStretch.enabled(ceph.monitorMap()) != wanted
+                : !wanted && ceph.seed().found("monitors").split(",", -1).length > CephCluster.REPLICAS) {
+            plan.refuse("ceph.otherMode", name);
+        }
+        if (!wanted) {
+            return;
+        }
+        ceph.stretch();
+        CephStretch.checkSites(ceph, plan);
+        if (built && !plan.refused()) {
+            CephStretch.checkPlaces(ceph, plan);
+        }
+        for (Api.Host host : session.api()
+                .read(ApiClient.query("/hosts", Map.of("search", tiebreaker)), Api.ListHostsAnswer::new)
+                .items()) {
+            if (host.address().replaceFirst(":\\d+$", "").equals(tiebreaker)
+                    && !ceph.hosts().containsKey(host.name())
+                    && ceph.hosts().values().stream()
+                            .anyMatch(each -> each.site().equals(host.site()))) {
+                plan.refuse("ceph.tiebreakerAtSite", host.name());
+            }
+        }
+    }
+
     private void checkOptions(Holdfast root) {
+        if (!tiebreaker.isEmpty() && !tiebreaker.matches("(" + OCTET + "\\.){3}" + OCTET)) {
+            throw root.wrong("--tiebreaker is '" + tiebreaker + "', but must be an IPv4 address");
+        }
         if (!kind.equals("ceph")) {
             throw root.wrong("only the kind 'ceph' can be built; other storage is added with: datastore add");
         }
@@ -119,6 +169,11 @@ public final class CephCreate {
     }
 
     private void addDatastore(Session session, CephCluster ceph, String clusterId) throws IOException {
+        if (ceph.stretched()) {
+            // The pool goes first. The second call below waits until it serves again.
+            ceph.seed().call("make_pool");
+            ceph.seed().call("stretch", CephStretch.TIEBREAKER);
+        }
         String key = ceph.seed().ask("key", "make_pool");
         Api.NewDatastore.Ceph pool = new Api.NewDatastore.Ceph()
                 .monitors(ceph.addresses())

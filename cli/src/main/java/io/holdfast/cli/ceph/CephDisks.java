@@ -1,9 +1,7 @@
 package io.holdfast.cli.ceph;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
-import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import java.io.IOException;
@@ -64,22 +62,26 @@ final class CephDisks {
             if (!view.cluster().id().equals(clusterId)) {
                 plan.refuse("ceph.otherCluster", host.name());
             }
-            String release = ceph.seed().found("release");
-            if (host.found("release").isEmpty()) {
-                plan.refuse("ceph.packages", host.name());
-            } else if (!release.isEmpty() && !host.found("release").equals(release)) {
-                plan.refuse(
-                        "ceph.release",
-                        host.name(),
-                        host.found("release"),
-                        ceph.seed().name(),
-                        release);
-            }
+            checkRelease(ceph, plan, host);
             for (String disk : host.disks()) {
                 if (!Set.of("empty", "ours").contains(host.found(disk))) {
                     plan.refuse("ceph.disk." + host.found(disk), host.name(), disk);
                 }
             }
+        }
+    }
+
+    static void checkRelease(CephCluster ceph, CephPlan plan, CephHost host) {
+        String release = ceph.seed().found("release");
+        if (host.found("release").isEmpty()) {
+            plan.refuse("ceph.packages", host.name());
+        } else if (!release.isEmpty() && !host.found("release").equals(release)) {
+            plan.refuse(
+                    "ceph.release",
+                    host.name(),
+                    host.found("release"),
+                    ceph.seed().name(),
+                    release);
         }
     }
 
@@ -91,28 +93,16 @@ final class CephDisks {
             if (address.isEmpty() || !taken.add(address)) {
                 plan.refuse("ceph.noAddress", host.name(), network);
             } else if (!host.isMember() && !host.equals(ceph.seed())) {
-                plan.add(
-                        _ -> {
-                            JsonNode map = ceph.monitorMap();
-                            host.call(
-                                    "enrol",
-                                    ceph.name(),
-                                    host.name(),
-                                    address,
-                                    network,
-                                    Json.string(map, "fsid"),
-                                    String.join(",", CephCluster.monitors(map).values()),
-                                    ceph.seed().ask("key", "admin_key"));
-                        },
-                        "ceph.step.enrol",
-                        host.name(),
-                        address);
+                plan.add(_ -> ceph.enrol(host, address, network), "ceph.step.enrol", host.name(), address);
             }
         }
-        plan.add(ceph::completeMonitors, "ceph.step.monitors");
+        ceph.planMonitors();
     }
 
     static void planDisks(CephCluster ceph, CephPlan plan) {
+        if (ceph.stretched()) {
+            CephStretch.planPlaces(ceph, plan);
+        }
         for (CephHost host : ceph.hosts().values()) {
             for (String disk : host.disks()) {
                 plan.add(

@@ -30,6 +30,9 @@ public final class CephExpand {
         ceph.lookAtMembers(datastore);
         if (!plan.refused()) {
             disks.check(views, datastore.cluster().id(), ceph, plan);
+            if (ceph.stretched()) {
+                CephStretch.checkPlaces(ceph, plan);
+            }
             CephDisks.planHosts(ceph, plan, ceph.seed().found("network"));
             CephDisks.planDisks(ceph, plan);
             plan.add(step -> ceph.updateDatastore(datastore, step), "ceph.step.update", name);

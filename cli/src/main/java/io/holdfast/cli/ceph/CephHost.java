@@ -15,14 +15,15 @@ import java.util.Objects;
  * @param disks the disks that a person has named for it
  * @param survey what was found there before any change
  */
-record CephHost(String name, RootShell shell, List<String> disks, Map<String, String> survey) {
+record CephHost(String name, String site, RootShell shell, List<String> disks, Map<String, String> survey) {
     /** Looks at the host and its disks, and changes nothing. */
-    static CephHost look(String name, RootShell shell, List<String> disks) throws IOException {
+    static CephHost look(String name, String site, RootShell shell, List<String> disks) throws IOException {
         return new CephHost(
                 name,
+                site,
                 shell,
                 disks,
-                new CephHost(name, shell, disks, Map.of()).call("survey", disks.toArray(String[]::new)));
+                new CephHost(name, site, shell, disks, Map.of()).call("survey", disks.toArray(String[]::new)));
     }
 
     /** Empty if the survey says nothing about it. */

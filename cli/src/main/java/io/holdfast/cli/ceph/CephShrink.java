@@ -25,7 +25,8 @@ public final class CephShrink {
     private static final double USABLE_SHARE = 0.8;
 
     /** @param host empty for an OSD that has never started */
-    private record Osd(String id, String host, boolean up, boolean takesData, long roomKib, long usedKib) {}
+    private record Osd(
+            String id, String host, String site, boolean up, boolean takesData, long roomKib, long usedKib) {}
 
     @Parameters(paramLabel = "NAME", description = "Name or id")
     String name = "";
@@ -55,7 +56,11 @@ public final class CephShrink {
             if (leaving.isEmpty() && (host.isEmpty() || !hostIsLeft(ceph, datastore))) {
                 plan.refuse("ceph.unknown", name, host.isEmpty() ? "osd." + osd : host);
             }
-            checkRest(all, plan);
+            if (ceph.stretched()) {
+                checkSites(ceph, all, plan);
+            } else {
+                checkRest(all, CephCluster.REPLICAS, plan);
+            }
             planDisks(ceph, plan, leaving);
             if (!host.isEmpty()) {
                 planHost(ceph, plan, datastore);
@@ -80,6 +85,10 @@ public final class CephShrink {
         tree.path("nodes")
                 .forEach(node ->
                         node.path("children").forEach(child -> parents.put(child.asText(), Json.string(node, "name"))));
+        Map<String, String> sites = new HashMap<>();
+        tree.path("nodes")
+                .forEach(node ->
+                        sites.put(Json.string(node, "name"), parents.getOrDefault(Json.string(node, "id"), "")));
         List<Osd> osds = new ArrayList<>();
         for (JsonNode node : tree.findParents("status")) {
             String id = Json.string(node, "id");
@@ -90,6 +99,7 @@ public final class CephShrink {
             osds.add(new Osd(
                     id,
                     parents.getOrDefault(id, ""),
+                    sites.getOrDefault(parents.getOrDefault(id, ""), ""),
                     up,
                     takesData,
                     node.path("kb").asLong(),
@@ -98,21 +108,33 @@ public final class CephShrink {
         return osds;
     }
 
+    private void checkSites(CephCluster ceph, List<Osd> all, CephPlan plan) throws IOException {
+        CephStretch.checkPlaces(ceph, plan);
+        if (host.equals(CephStretch.TIEBREAKER)) {
+            plan.refuse("ceph.otherTiebreaker");
+        }
+        all.stream()
+                .filter(each -> !each.site().isEmpty())
+                .collect(Collectors.groupingBy(Osd::site))
+                .values()
+                .forEach(site -> checkRest(site, CephStretch.PER_SITE, plan));
+    }
+
     /** A host holds at most one replica of everything, so its room counts only up to that. */
-    private void checkRest(List<Osd> all, CephPlan plan) {
+    private void checkRest(List<Osd> all, int replicas, CephPlan plan) {
         Collection<Long> rooms = all.stream()
                 .filter(each -> !leaves(each) && each.takesData())
                 .collect(Collectors.groupingBy(Osd::host, Collectors.summingLong(Osd::roomKib)))
                 .values();
-        long replica = all.stream().mapToLong(Osd::usedKib).sum() / CephCluster.REPLICAS;
-        if (rooms.size() < CephCluster.REPLICAS) {
-            plan.refuse("ceph.tooFew", name);
+        long replica = all.stream().mapToLong(Osd::usedKib).sum() / replicas;
+        if (rooms.size() < replicas) {
+            plan.refuse(replicas == CephStretch.PER_SITE ? "ceph.tooFewAtSite" : "ceph.tooFew", name);
         } else if (all.stream().anyMatch(each -> each.takesData() && each.roomKib() == 0)) {
             plan.refuse("ceph.uncounted");
         } else if (rooms.stream()
                         .mapToLong(room -> Math.min((long) (USABLE_SHARE * room), replica))
                         .sum()
-                < CephCluster.REPLICAS * replica) {
+                < replicas * replica) {
             plan.refuse("ceph.tooFull", name);
         }
     }
@@ -164,7 +186,7 @@ public final class CephShrink {
                 },
                 "ceph.step.leave",
                 host);
-        plan.add(ceph::completeMonitors, "ceph.step.monitors");
+        ceph.planMonitors();
         plan.add(step -> ceph.updateDatastore(datastore, step), "ceph.step.update", name);
     }
 }

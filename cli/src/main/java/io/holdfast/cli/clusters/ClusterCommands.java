@@ -10,6 +10,8 @@ import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Table;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -284,6 +286,21 @@ public final class ClusterCommands implements Runnable {
         Boolean reserveRack;
 
         @Option(
+                names = "--reserve-site",
+                paramLabel = "true|false",
+                arity = "1",
+                description = "Keep room for the failure of any one site")
+        @Nullable
+        Boolean reserveSite;
+
+        @Option(
+                names = "--management-site",
+                paramLabel = "ADDRESS=SITE",
+                description = "The site of a management node or arbiter that is no host; ADDRESS= removes it")
+        @Nullable
+        Map<String, String> managementSites;
+
+        @Option(
                 names = "--admission",
                 paramLabel = "warn|refuse",
                 description = "Admission control: what happens to a start that breaks the reserve")
@@ -366,6 +383,7 @@ public final class ClusterCommands implements Runnable {
             Api.ReservePolicy reserve = new Api.ReservePolicy()
                     .hosts(reserveHosts)
                     .rack(reserveRack)
+                    .site(reserveSite)
                     .admission(admission);
             return new Api.ClusterChange()
                     .lease(Given.object(lease()))
@@ -373,6 +391,7 @@ public final class ClusterCommands implements Runnable {
                     .shutdownPolicy(shutdownPolicy)
                     .degradedAction(degradedAction)
                     .hardwareAction(hardwareAction)
+                    .managementSites(managementSites)
                     .moves(Given.object(new Api.MoveSettings()
                             .network(moveNetwork)
                             .streams(moveStreams)
@@ -426,6 +445,12 @@ public final class ClusterCommands implements Runnable {
                 .add("haMode", session.words().code(cluster.haMode()))
                 .add("reserveHosts", View.text(cluster.reserve().hosts()))
                 .add("reserveRack", View.yesNo(session, cluster.reserve().rack()))
+                .add("reserveSite", View.yesNo(session, cluster.reserve().site()))
+                .add(
+                        "managementSites",
+                        cluster.managementSites().entrySet().stream()
+                                .map(site -> site.getKey() + "=" + site.getValue())
+                                .collect(Collectors.joining(" ")))
                 .add("admission", session.words().code(cluster.reserve().admission()))
                 .add("balancing", session.words().code(cluster.balancing()))
                 .add("missedReports", View.text(cluster.missedReports()))

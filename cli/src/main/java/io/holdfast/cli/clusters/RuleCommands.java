@@ -33,7 +33,7 @@ public final class RuleCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with rules: list, show, apart, together, hosts, depends or remove");
+        throw root.wrong("say what to do with rules: list, show, apart, together, hosts, sites, depends or remove");
     }
 
     @Command(name = "list", description = "All rules of a cluster")
@@ -77,13 +77,14 @@ public final class RuleCommands implements Runnable {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1..*", arity = "2..*", paramLabel = "VM") List<String> vms,
             @Option(names = "--soft", description = "Given up before a VM stays down") boolean soft,
+            @Option(names = "--by-site", description = "At different sites of a stretched cluster") boolean bySite,
             @Option(
                             names = "--cluster",
                             paramLabel = "NAME",
                             defaultValue = DEFAULT_CLUSTER,
                             description = CLUSTER_DESCRIPTION)
                     String cluster) {
-        return put(cluster, name, withVms("apart", soft, vms));
+        return put(cluster, name, withVms("apart", soft, vms).bySite(Given.flag(bySite)));
     }
 
     @Command(name = "together", aliases = "affinity", description = "Affinity: VMs run on one host")
@@ -126,9 +127,40 @@ public final class RuleCommands implements Runnable {
             int equals = host.indexOf('=');
             entries.add(new Api.RuleChange.HostsItem()
                     .host(equals < 0 ? host : host.substring(0, equals))
-                    .priority(equals < 0 ? null : priority(host, host.substring(equals + 1))));
+                    .priority(equals < 0 ? null : priority("HOST", host, host.substring(equals + 1))));
         }
         return put(cluster, name, withVms("vm-host", soft, vms).hosts(Given.list(entries)));
+    }
+
+    @Command(
+            name = "sites",
+            description = "VMs run at these sites only; with --soft elsewhere too, when their site is lost",
+            footer = {"", "Example: rule sites home db1 app1 --on north --soft"})
+    int sites(
+            @Parameters(index = "0", paramLabel = "NAME") String name,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "VM") List<String> vms,
+            @Option(
+                            names = "--on",
+                            required = true,
+                            split = ",",
+                            paramLabel = "SITE[=PRIORITY]",
+                            description = "May be repeated; the highest priority that can take a VM is preferred (0)")
+                    List<String> sites,
+            @Option(names = "--soft", description = "Given up before a VM stays down") boolean soft,
+            @Option(
+                            names = "--cluster",
+                            paramLabel = "NAME",
+                            defaultValue = DEFAULT_CLUSTER,
+                            description = CLUSTER_DESCRIPTION)
+                    String cluster) {
+        List<Api.SitePriority> entries = new ArrayList<>();
+        for (String site : sites) {
+            String[] parts = site.split("=", 2);
+            entries.add(new Api.SitePriority()
+                    .site(parts[0])
+                    .priority(parts.length == 1 ? null : priority("SITE", site, parts[1])));
+        }
+        return put(cluster, name, withVms("vm-host", soft, vms).sites(entries));
     }
 
     @Command(name = "depends", description = "A VM starts only after others are ready")
@@ -173,11 +205,12 @@ public final class RuleCommands implements Runnable {
         return new Api.RuleChange().kind(kind).strict(!soft).vms(vms);
     }
 
-    private int priority(String whole, String text) {
+    private int priority(String what, String whole, String text) {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException noNumber) {
-            throw root.wrong("--on is '" + whole + "', but must be HOST or HOST=PRIORITY with a number");
+            throw root.wrong(
+                    "--on is '" + whole + "', but must be " + what + " or " + what + "=PRIORITY with a number");
         }
     }
 
@@ -187,6 +220,17 @@ public final class RuleCommands implements Runnable {
         String hosts = rule.hosts().stream()
                 .map(entry -> entry.host().name() + "=" + String.valueOf(entry.priority()))
                 .collect(Collectors.joining(" "));
+        if (rule.bySite()) {
+            hosts = session.words().of("rule.bySite");
+        } else if (!rule.sites().isEmpty()) {
+            hosts = session.words()
+                    .of(
+                            "rule.atSites",
+                            rule.sites().stream()
+                                    .map(entry -> entry.site() + "="
+                                            + entry.priority().orElse(0))
+                                    .collect(Collectors.joining(" ")));
+        }
         table.row(
                 View.value(rule.name()),
                 View.code(session, rule.kind()),

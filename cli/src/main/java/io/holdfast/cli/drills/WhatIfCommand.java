@@ -47,11 +47,14 @@ public final class WhatIfCommand implements Callable<Integer> {
     @Option(names = "--rack", paramLabel = "NAME", description = "All hosts of this rack fail")
     private @Nullable String rack;
 
+    @Option(names = "--site", paramLabel = "NAME", description = "This site of a stretched cluster fails")
+    private @Nullable String site;
+
     @Option(
             names = "--plane",
             paramLabel = "PLANE",
             description =
-                    "What the hosts lose: power (default), management, storage, business, or all networks (networks)")
+                    "What the hosts lose: power (default), management, storage, business, all networks (networks), or the link of their site (link)")
     private @Nullable String plane;
 
     @Option(names = "--datastore", paramLabel = "NAME", description = "The named hosts, or all, lose this datastore")
@@ -118,7 +121,7 @@ public final class WhatIfCommand implements Callable<Integer> {
                 > 1) {
             throw root.wrong("give only one of --plane, --datastore, --network and --switch");
         }
-        Api.WhatIf body = new Api.WhatIf().hosts(Given.list(hosts)).rack(rack);
+        Api.WhatIf body = new Api.WhatIf().hosts(Given.list(hosts)).rack(rack).site(site);
         if (plane != null) {
             body.plane(plane);
         } else if (datastore != null) {

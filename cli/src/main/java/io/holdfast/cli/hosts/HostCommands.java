@@ -109,7 +109,7 @@ public final class HostCommands implements Runnable {
 
     @Command(
             name = "set",
-            description = "Changes the name, address, BMC, rack or networks of a host; what is not given stays",
+            description = "Changes the name, address, BMC, rack, site or networks of a host; what is not given stays",
             footer = {
                 "",
                 "The networks given replace all that it had.",
@@ -123,6 +123,12 @@ public final class HostCommands implements Runnable {
             @Mixin BmcOptions bmc,
             @Option(names = "--rack", paramLabel = "NAME", description = "Its rack; \"\" for none") @Nullable
                     String rack,
+            @Option(
+                            names = "--site",
+                            paramLabel = "NAME",
+                            description = "Its site in a stretched cluster; \"\" for none")
+                    @Nullable
+                    String site,
             @Option(names = "--no-bmc", description = "It has no BMC any more") boolean noBmc,
             @Option(names = "--network", paramLabel = "NAME=BRIDGE[:UPLINK,…]", description = "May be repeated")
                     @Nullable
@@ -134,7 +140,7 @@ public final class HostCommands implements Runnable {
             throw root.wrong("--no-bmc and " + other + " contradict each other");
         }
         Api.HostChange body =
-                new Api.HostChange().name(newName).address(address).rack(rack);
+                new Api.HostChange().name(newName).address(address).rack(rack).site(site);
         if (noBmc || newBmc != null) {
             body.bmc(newBmc);
         }

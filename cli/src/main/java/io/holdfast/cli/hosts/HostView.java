@@ -58,6 +58,7 @@ final class HostView {
                 .add("reportedAddress", host.reportedAddress().equals(host.address()) ? "" : host.reportedAddress())
                 .add("moveAddress", host.moveAddress())
                 .add("rack", host.rack())
+                .add("hostSite", host.site())
                 .add("state", state(session, host))
                 .add("since", View.instant(host.stateSince()))
                 .add("management", plane(session, planes.management()))

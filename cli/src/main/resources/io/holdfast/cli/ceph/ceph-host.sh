@@ -74,12 +74,14 @@ survey() { # DISK...
     ask member cat $mark
     ask fsid ceph-conf --lookup fsid
     ask network ceph-conf --lookup public_network
+    ask monitors ceph-conf --lookup mon_host
   elif [ -e $conf ] || { [ -e $admin ] && [ ! -e $mark ]; } ||
     [ -n "$(find $lib/mon $lib/osd $lib/*-*-*-*-* -mindepth 1 -maxdepth 1 2>/dev/null)" ]; then
     say member foreign
   fi
   for disk; do
     ask "$disk" disk_state "$disk"
+    say "$disk#bytes" "$(blockdev --getsize64 "$disk" 2>/dev/null)"
     say "$disk#model" "$(lsblk -dno SIZE,MODEL,SERIAL "$disk" 2>/dev/null | tr -s ' ')"
   done
 }
@@ -180,7 +182,7 @@ X
   systemctl daemon-reload
 }
 
-add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
+run_monitor() { # NAME
   alone
   draft=$lib/tmp/daemon
   rm -rf $draft $draft.*
@@ -192,6 +194,10 @@ add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
     publish $draft "$lib/mon/ceph-$1"
   fi
   start mon "$1" in_quorum "$1"
+}
+
+add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
+  run_monitor "$1"
   if [ ! -d "$lib/mgr/ceph-$1" ]; then
     mkdir $draft
     ceph auth get-or-create "mgr.$1" mon 'allow profile mgr' osd 'allow *' mds 'allow *' -o $draft/keyring
@@ -332,6 +338,56 @@ make_pool() {
   timeout 300 rados -p $pool ls >/dev/null
   ask key ceph auth get-or-create-key client.holdfast osd "profile rbd pool=$pool" \
     mon "profile rbd, allow r, allow command 'osd blocklist'"
+}
+
+# ---- Two sites
+
+locate_monitor() { ceph mon set_location "$1" "datacenter=$2"; } # NAME SITE
+
+# In stretch mode, a monitor joins only if the others know its site.
+expect_monitor() { ceph mon add "$1" "$2" "datacenter=$3"; } # NAME ADDRESS SITE
+
+# Before its first OSD starts: in stretch mode, a monitor talks only to the OSDs of its own site.
+locate_host() { # HOST SITE
+  ceph osd crush add-bucket "$2" datacenter root=default
+  ceph osd crush add-bucket "$1" host root=default "datacenter=$2"
+  ceph osd crush move "$1" root=default "datacenter=$2"
+}
+
+# No command makes such a rule. One that takes each site by its name would make Ceph report twice the free room.
+add_stretch_rule() {
+  map=$(mktemp -d)
+  version=$(ceph osd getcrushmap -o "$map/old" 2>&1 | grep -xE '[0-9]+')
+  crushtool -d "$map/old" -o "$map/text"
+  if ! grep -q '^rule two_sites ' "$map/text"; then
+    id=$(awk '$1 == "id" && $2 >= free { free = $2 + 1 } END { print free }' free=0 "$map/text")
+    # Ceph 16 demands these limits, and later releases have dropped them.
+    limits=$(grep -m2 -E '^[[:space:]](min|max)_size ' "$map/text" || true)
+    cat >>"$map/text" <<X
+rule two_sites {
+id $id
+type replicated
+$limits
+step take default
+step choose firstn 0 type datacenter
+step chooseleaf firstn 2 type host
+step emit
+}
+X
+    crushtool -c "$map/text" -o "$map/new"
+    ceph osd setcrushmap -i "$map/new" "$version"
+  fi
+  rm -r "$map"
+}
+
+stretched() { ceph osd dump | grep -q '^stretch_mode_enabled true'; }
+
+stretch() { # TIEBREAKER. It gives the pools that exist four replicas, and later pools copy their rule.
+  ! stretched || return 0
+  add_stretch_rule
+  ceph mon set election_strategy connectivity
+  # The monitors elect anew, so the client may repeat this, and be told that it is done already.
+  ceph mon enable_stretch_mode "$1" two_sites datacenter || stretched
 }
 
 # ---- Removing

@@ -53,7 +53,8 @@ class CephBuildTest {
                 .text(
                         "GET /datastores/fast",
                         200,
-                        json("{'name':'fast','ceph':{'fsid':'f'},'cephStatus':{'osds':[{'host':'host1'}]}}"));
+                        json(
+                                "{'name':'fast','cluster':{'id':'c'},'ceph':{'fsid':'f'},'cephStatus':{'osds':[{'host':'host1'}]}}"));
     }
 
     @AfterEach
@@ -108,6 +109,57 @@ class CephBuildTest {
         assertThat(run.out()).as(run.err()).startsWith("{\"applied\":true").doesNotContain("secret");
         assertThat(changes()).startsWith("found 2", "enrol 1", "enrol 3").endsWith("add_disk 3", "make_pool 2");
         assertThat(server.requests().getLast().body()).contains("203.0.113.1:3300", "secret");
+    }
+
+    private void sites(String... sites) {
+        List<String> hosts = new ArrayList<>();
+        for (int number = 1; number <= sites.length; number++) {
+            hosts.add(json("{'name':'host%d','address':'203.0.113.%1$d','site':'%s','state':'ok','cluster':{'id':'c'}}"
+                    .formatted(number, sites[number - 1])));
+            server.text("GET /hosts/host" + number, 200, hosts.getLast());
+        }
+        server.text("GET /hosts", 200, "{\"items\":" + hosts + "}");
+    }
+
+    @Test
+    void stretchModeNeedsTwoEqualSitesAndAThird() throws IOException {
+        String create = CREATE.replace("host3", "host3,host4") + " --yes --tiebreaker 203.0.113.";
+        sites("a", "a", "b", "b", "b", "c");
+        refused(create.replace("host4", "host6") + "9", "exactly two sites");
+        refused(create.replace("host4", "host4,host5") + "9", "equal sites");
+        refused(create + "x", "IPv4");
+        refused(create + "4", "would be host4");
+        refused(create + "5", "would be host5");
+
+        assertThat(datastore(create + "9").exitCode()).isZero();
+        assertThat(changes())
+                .containsSubsequence("add_monitor 4", "enrol 9", "run_monitor 9", "locate_host 1", "add_disk 1")
+                .endsWith("make_pool 1", "stretch 1", "make_pool 1");
+        assertThat(changes()).filteredOn("locate_monitor 1"::equals).hasSize(5);
+    }
+
+    @Test
+    void aStretchedCephKeepsTwoHostsAndTwoMonitorsAtEachSite() throws IOException {
+        sites("a", "a", "a", "c");
+        answer("survey1", "= member fast host1\n= fsid f");
+        answer(
+                "monitors",
+                json(
+                        "= monitors {'fsid':'f','stretch_mode':true,'mons':[{'name':'host1','addr':'203.0.113.1:6789/0','crush_location':'{datacenter=site-a}'}]}"));
+        usage(10);
+        answer(
+                "usage",
+                Files.readString(folder.resolve("usage"))
+                        .replace(json("'nodes':["), json("'nodes':[{'name':'site-a','children':[-1,-2]},"))
+                        .replaceAll(json("'host(.)'"), json("$0,'id':-$1")));
+        refused("shrink fast --osd 2 --yes", "Fewer than two");
+        refused("shrink fast --host tiebreaker --yes", "nor removes the tiebreaker");
+        refused("expand fast --hosts host4 --disk /dev/sdb --yes", "site of host4");
+
+        datastore("expand fast --hosts host2,host3 --disk /dev/sdb --yes");
+        assertThat(changes())
+                .containsSubsequence("expect_monitor 1", "add_monitor 2", "locate_host 1", "add_disk 3")
+                .doesNotContain("add_monitor 3");
     }
 
     /** Host 1 has two disks of 100 KiB, and the others have one of 200 KiB. */

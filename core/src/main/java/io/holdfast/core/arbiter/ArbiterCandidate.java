@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param onNode its address is that of one of the two management nodes: their loss would take two votes
  * @param degraded a plane of it works badly
  * @param running its agent says that an arbiter runs there
+ * @param besideNode a management node stands at its site, whose loss would take two votes
  */
 public record ArbiterCandidate(
         HostId host,
@@ -26,7 +27,23 @@ public record ArbiterCandidate(
         boolean installed,
         boolean onNode,
         boolean degraded,
-        boolean running) {
+        boolean running,
+        boolean besideNode) {
+    /** A host without a site. */
+    public ArbiterCandidate(
+            HostId host,
+            String name,
+            String address,
+            boolean reporting,
+            boolean dead,
+            boolean enabled,
+            boolean installed,
+            boolean onNode,
+            boolean degraded,
+            boolean running) {
+        this(host, name, address, reporting, dead, enabled, installed, onNode, degraded, running, false);
+    }
+
     /** Why a host cannot run the arbiter. */
     public enum Obstacle {
         ON_NODE,

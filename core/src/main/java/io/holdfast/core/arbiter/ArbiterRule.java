@@ -213,8 +213,8 @@ public record ArbiterRule(
 
     /**
      * The host to move to: without obstacle, neither the one that it is on nor the machine on which it belongs; one on
-     * which it was not lost lately before one on which it was, a sound one before a degraded one, then by name and id,
-     * so that the same sight gives the same host.
+     * which it was not lost lately before one on which it was, one at a site without a node before others, a sound one
+     * before a degraded one, then by name and id, so that the same sight gives the same host.
      */
     static Optional<ArbiterCandidate> choose(
             List<ArbiterCandidate> hosts, ArbiterPlacement from, Map<HostId, Long> lost) {
@@ -223,6 +223,7 @@ public record ArbiterRule(
                         && !candidate.host().equals(from.host())
                         && !candidate.address().equals(from.home()))
                 .min(Comparator.comparing((ArbiterCandidate candidate) -> lost.containsKey(candidate.host()))
+                        .thenComparing(ArbiterCandidate::besideNode)
                         .thenComparing(ArbiterCandidate::degraded)
                         .thenComparing(ArbiterCandidate::name)
                         .thenComparing(ArbiterCandidate::host));

@@ -1,6 +1,7 @@
 package io.holdfast.core.ceph;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What Ceph's monitors say about a pool.
@@ -10,10 +11,24 @@ import java.util.List;
  * @param failureDomain what keeps two replicas apart: osd, host, rack and so on
  * @param pauseMillis how long I/O may stand still when a storage host dies
  * @param sharedAddresses addresses from which several hosts reach Ceph
+ * @param stretch null: Ceph is not in stretch mode
  */
 public record PoolFacts(
-        int replicas, int minReplicas, String failureDomain, long pauseMillis, List<String> sharedAddresses) {
+        int replicas,
+        int minReplicas,
+        String failureDomain,
+        long pauseMillis,
+        List<String> sharedAddresses,
+        @Nullable Stretch stretch) {
     public PoolFacts {
         sharedAddresses = List.copyOf(sharedAddresses);
     }
+
+    /**
+     * A pool at two sites.
+     *
+     * @param replicasPerSite by its CRUSH rule; 0: the rule does not divide them between sites
+     * @param siteLost Ceph has given a site up, or that site is still catching up
+     */
+    public record Stretch(int replicasPerSite, boolean siteLost) {}
 }

@@ -16,10 +16,21 @@ public final class PoolRules {
      */
     public static List<Breach> breaches(String name, PoolFacts pool, long survivedMillis) {
         List<Breach> found = new ArrayList<>();
-        // With min_size 1 a write can rest on one disk. With min_size equal to size, one dead host stops the pool.
-        if (pool.minReplicas() < 2
+        if (pool.stretch() instanceof PoolFacts.Stretch stretch) {
+            // Ceph itself halves min_size while a site is lost.
+            if (stretch.replicasPerSite() < 2
+                    || pool.replicas() != 2 * stretch.replicasPerSite()
+                    || pool.minReplicas() < (stretch.siteLost() ? 1 : 2)
+                    || pool.minReplicas() > stretch.replicasPerSite()
+                    || pool.failureDomain().equals("osd")) {
+                found.add(new Breach(
+                        Message.ALARM_CEPH_STRETCH,
+                        List.of(name, String.valueOf(pool.replicas()), String.valueOf(pool.minReplicas()))));
+            }
+        } else if (pool.minReplicas() < 2
                 || pool.replicas() <= pool.minReplicas()
                 || pool.failureDomain().equals("osd")) {
+            // With min_size 1 a write can rest on one disk. With min_size equal to size, one dead host stops the pool.
             found.add(new Breach(
                     Message.ALARM_CEPH_REPLICAS,
                     List.of(

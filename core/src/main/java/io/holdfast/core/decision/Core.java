@@ -17,6 +17,7 @@ import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.movement.MigrationPlanning;
+import io.holdfast.core.decision.movement.SiteFailback;
 import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.placement.SharedVolumes;
@@ -124,6 +125,7 @@ public final class Core {
             case Event.PowerRead read -> SuspectProbing.powerRead(turn, read);
             case Event.BmcIdentified read -> BmcIdentity.read(turn, read);
             case Event.HardwareRead read -> FailingHardware.read(turn, read);
+            case Event.PoolRead read -> SiteFailback.poolRead(turn, read);
             case Event.GuestProbed probed -> Services.probed(turn, probed);
             case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);
             case Event.PowerOffDone done -> SuspectProbing.powerOffDone(turn, done);

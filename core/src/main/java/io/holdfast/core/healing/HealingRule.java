@@ -263,6 +263,7 @@ public record HealingRule(String watched, @Nullable Long lostNanos, PSortedMap<S
         return roster.spares().stream()
                 .filter(spare -> obstacle(spare, seen).isEmpty())
                 .min(Comparator.comparing((Spare spare) -> rests.containsKey(key(Job.of(Kind.COPY, spare))))
+                        .thenComparing(spare -> seen.besideVote(spare.address(), lost))
                         .thenComparing(spare -> seen.hostAt(spare.address())
                                 .filter(ArbiterCandidate::degraded)
                                 .isPresent())

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param objections by address: why a spare failed its last check
  * @param running the job that was wanted last, while it runs
  * @param ended how the job that was wanted last has ended; null: there is none, or it runs
+ * @param sites of machines, by address
  */
 public record HealingSight(
         long nowNanos,
@@ -30,7 +32,18 @@ public record HealingSight(
         Set<String> listening,
         Map<String, String> objections,
         HealingRule.@Nullable Job running,
-        @Nullable Ended ended) {
+        @Nullable Ended ended,
+        Map<String, String> sites) {
+    /** Whether the arbiter, or another node than the lost one, stands at the site of this address. */
+    boolean besideVote(String address, String lost) {
+        return nodes != null
+                && sites.get(address) instanceof String site
+                && Stream.concat(
+                                Stream.of(arbiter, nodes.self().address()),
+                                nodes.peers().stream().map(Peer::address))
+                        .anyMatch(vote -> !vote.equals(lost) && site.equals(sites.get(vote)));
+    }
+
     /**
      * Another node.
      *

@@ -10,7 +10,9 @@ import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.settings.PlacementScore;
 import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.settings.ShutdownPolicy;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.pcollections.TreePMap;
 
 /**
  * Settings of a cluster.
@@ -41,6 +43,7 @@ import java.util.function.Consumer;
  * @param hardwareAction what happens to the VMs of a host whose hardware is failing
  * @param patienceMillis how long a host may be cut off before HA ends its guests, where nothing tells why
  * @param powerOnAfterFence a host that HA has switched off is switched on again
+ * @param managementSites by address, the site of each management node or arbiter that is no host
  */
 public record ClusterSettings(
         LeaseProfile lease,
@@ -65,7 +68,12 @@ public record ClusterSettings(
         MoveSettings moves,
         DegradedAction hardwareAction,
         int patienceMillis,
-        boolean powerOnAfterFence) {
+        boolean powerOnAfterFence,
+        Map<String, String> managementSites) {
+    public ClusterSettings {
+        managementSites = TreePMap.from(managementSites);
+    }
+
     /** Each host that comes back begins {@link #storageWaitMillis} anew, but no more than so many waits are made. */
     public static final int MOST_STORAGE_WAITS = 10;
 
@@ -117,7 +125,8 @@ public record ClusterSettings(
                 MoveSettings.DEFAULT,
                 DegradedAction.ALARM,
                 DEFAULT_PATIENCE_MILLIS,
-                true);
+                true,
+                Map.of());
     }
 
     /** What a new cluster gets. */
@@ -245,6 +254,11 @@ public record ClusterSettings(
         return with(copy -> copy.powerOnAfterFence = other);
     }
 
+    /** These settings with other sites of management nodes and arbiter. */
+    public ClusterSettings withManagementSites(Map<String, String> other) {
+        return with(copy -> copy.managementSites = other);
+    }
+
     /** The patience that counts for a VM, in milliseconds. */
     public int patienceMillis(HaSettings vm) {
         return vm.patienceMillis() == 0 ? patienceMillis : Math.min(patienceMillis, vm.patienceMillis());
@@ -276,7 +290,8 @@ public record ClusterSettings(
                 copy.moves,
                 copy.hardwareAction,
                 copy.patienceMillis,
-                copy.powerOnAfterFence);
+                copy.powerOnAfterFence,
+                copy.managementSites);
     }
 
     /** Settings that are being changed. */
@@ -304,6 +319,7 @@ public record ClusterSettings(
         DegradedAction hardwareAction;
         int patienceMillis;
         boolean powerOnAfterFence;
+        Map<String, String> managementSites;
 
         Copy(ClusterSettings of) {
             lease = of.lease;
@@ -329,6 +345,7 @@ public record ClusterSettings(
             hardwareAction = of.hardwareAction;
             patienceMillis = of.patienceMillis;
             powerOnAfterFence = of.powerOnAfterFence;
+            managementSites = of.managementSites;
         }
     }
 }

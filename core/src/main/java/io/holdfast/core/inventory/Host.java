@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param bmc its management controller, if it has one
  * @param leaseSlot its slot in every lease area, 0..249; in a request -1, the core assigns it
  * @param rack name of its rack, as a person has given it; empty: not known
+ * @param site the building in which it stands, in a stretched cluster; empty: not known
  * @param qualification what was measured on site; only {@code Request.QualifyHost} changes it
  */
 public record Host(
@@ -26,13 +27,14 @@ public record Host(
         List<HostNetwork> networks,
         AdminState admin,
         String rack,
+        String site,
         Qualification qualification) {
     public Host {
         datastores = List.copyOf(datastores);
         networks = List.copyOf(networks);
     }
 
-    /** A new host, whose rack is not known. */
+    /** A new host, whose rack and site are not known. */
     public Host(
             HostId id,
             String name,
@@ -56,6 +58,7 @@ public record Host(
                 networks,
                 admin,
                 "",
+                "",
                 Qualification.NONE);
     }
 
@@ -72,6 +75,25 @@ public record Host(
                 datastores,
                 networks,
                 admin,
+                other,
+                site,
+                qualification);
+    }
+
+    /** This host at another site. */
+    public Host withSite(String other) {
+        return new Host(
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                datastores,
+                networks,
+                admin,
+                rack,
                 other,
                 qualification);
     }
@@ -90,6 +112,7 @@ public record Host(
                 networks,
                 other,
                 rack,
+                site,
                 qualification);
     }
 
@@ -107,6 +130,7 @@ public record Host(
                 networks,
                 admin,
                 rack,
+                site,
                 qualification);
     }
 
@@ -124,6 +148,7 @@ public record Host(
                 other,
                 admin,
                 rack,
+                site,
                 qualification);
     }
 
@@ -141,6 +166,7 @@ public record Host(
                 networks,
                 admin,
                 rack,
+                site,
                 qualification);
     }
 
@@ -158,6 +184,7 @@ public record Host(
                 networks,
                 admin,
                 rack,
+                site,
                 qualification);
     }
 
@@ -175,6 +202,7 @@ public record Host(
                 networks,
                 admin,
                 rack,
+                site,
                 other);
     }
 }

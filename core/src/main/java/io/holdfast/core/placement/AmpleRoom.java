@@ -38,9 +38,15 @@ public final class AmpleRoom {
     /** By unit, the present host of each VM that a strict rule keeps apart from the unit. */
     private final List<List<HostId>> rivals = new ArrayList<>();
 
+    /** By VM, its strict rules by site. */
+    private final Map<VmId, List<Rule.Apart>> bySite = new HashMap<>();
+
+    private final Map<VmId, HostId> running;
+
     /** @param cluster all VMs that would be restarted; {@code running} has the present host of each */
     public AmpleRoom(PlanProblem cluster) {
         board = new Board(cluster);
+        running = cluster.running();
         cluster.hosts().forEach(host -> hostIndex.put(host.id(), hostIndex.size()));
         Map<VmId, List<VmId>> apart = new HashMap<>();
         for (Rule rule : cluster.rules()) {
@@ -48,6 +54,11 @@ public final class AmpleRoom {
                 group.vms()
                         .forEach(vm -> apart.computeIfAbsent(vm, key -> new ArrayList<>())
                                 .addAll(group.vms()));
+                if (group.bySite()) {
+                    group.vms()
+                            .forEach(vm -> bySite.computeIfAbsent(vm, key -> new ArrayList<>())
+                                    .add(group));
+                }
             }
         }
         for (int unit = 0; unit < board.units(); unit++) {
@@ -95,8 +106,25 @@ public final class AmpleRoom {
             }
             Others others =
                     new Others(units.size() - 1, moving, cores - board.cpu()[unit], bytes - board.memory()[unit]);
-            if (!hostStaysOpen(unit, closed, others)) {
+            if ((!bySite.isEmpty() && !closeSites(unit, closed, lost)) || !hostStaysOpen(unit, closed, others)) {
                 return false;
+            }
+        }
+        return true;
+    }
+
+    /** False: a rival is lost too. It may close any site, which the argument does not cover. */
+    private boolean closeSites(int unit, BitSet closed, List<HostId> lost) {
+        for (PlanVm vm : board.members(unit)) {
+            for (Rule.Apart rule : bySite.getOrDefault(vm.id(), List.of())) {
+                for (VmId rival : rule.vms()) {
+                    if (!rival.equals(vm.id()) && running.get(rival) instanceof HostId its) {
+                        if (lost.contains(its)) {
+                            return false;
+                        }
+                        rule.near(its).forEach(host -> close(closed, host));
+                    }
+                }
             }
         }
         return true;

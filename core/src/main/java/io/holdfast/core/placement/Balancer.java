@@ -277,7 +277,12 @@ public final class Balancer {
     /** Soft rules count like strict ones: an even load is no reason to give one up. */
     private boolean keeps(Rule rule, VmId vm, HostId from, HostId to) {
         return switch (rule) {
-            case Rule.Apart apart -> apart.vms().stream().noneMatch(other -> to.equals(homes.get(other)));
+            case Rule.Apart apart ->
+                apart.vms().stream()
+                        .noneMatch(other -> !other.equals(vm)
+                                && homes.get(other) instanceof HostId its
+                                && (to.equals(its)
+                                        || (apart.strict() && apart.near(to).contains(its))));
             case Rule.Together together ->
                 together.vms().stream().allMatch(other -> other.equals(vm) || to.equals(homes.getOrDefault(other, to)));
             case Rule.VmHost on -> rank(on, to) >= rank(on, from) && (!on.strict() || rank(on, to) > Long.MIN_VALUE);

@@ -30,8 +30,16 @@ import org.jspecify.annotations.Nullable;
 final class Board {
     static final double EPSILON = 1e-9;
 
-    /** A rule that says apart or softly together, with how many of its members are on each host. */
-    private record Group(RuleId id, boolean apart, boolean strict, int[] onHost) {}
+    /**
+     * A rule that says apart or softly together, with how many of its members are on each host.
+     *
+     * @param place by host, where its members are counted: a rule by site counts them on the site's first host
+     */
+    private record Group(RuleId id, boolean apart, boolean strict, int[] onHost, int[] place) {
+        int near(int host) {
+            return onHost[place[host]];
+        }
+    }
 
     private final PlanProblem problem;
     private final List<PlanHost> hosts;
@@ -47,10 +55,12 @@ final class Board {
     private final double[] cpu;
     private final double[] memory;
     private final int[] placedOn;
+    private final int[] eachAlone;
 
     Board(PlanProblem problem) {
         this.problem = problem;
         hosts = problem.hosts();
+        eachAlone = IntStream.range(0, hosts.size()).toArray();
         cpuFree = hosts.stream()
                 .mapToDouble(host -> host.cpuCapacity() - host.cpuUsed())
                 .toArray();
@@ -195,16 +205,27 @@ final class Board {
 
     private void applyGroup(
             Rule rule, boolean apart, boolean strict, Map<VmId, Integer> unitOf, Map<HostId, Integer> hostIndex) {
-        Group group = new Group(rule.id(), apart, strict, new int[hosts.size()]);
+        Rule.Apart bySite = rule instanceof Rule.Apart its && its.bySite() ? its : null;
+        int[] place = bySite == null || rule.vms().stream().noneMatch(unitOf::containsKey)
+                ? eachAlone
+                : bySite.places(hosts.stream().map(PlanHost::id).toList());
+        Group group = new Group(rule.id(), apart, strict, new int[hosts.size()], place);
         BitSet used = new BitSet(hosts.size());
         boolean anyRunning = false;
         for (VmId vm : rule.vms()) {
             HostId at = unitOf.containsKey(vm) ? null : problem.running().get(vm);
             if (at != null) {
                 anyRunning = true;
-                Integer host = hostIndex.get(at);
+                // A member also closes its site from a host that takes no VMs.
+                Integer host = hostIndex.get(
+                        bySite == null
+                                ? at
+                                : bySite.near(at).stream()
+                                        .filter(hostIndex::containsKey)
+                                        .findFirst()
+                                        .orElse(at));
                 if (host != null) {
-                    group.onHost[host]++;
+                    group.onHost[place[host]]++;
                     used.set(host);
                 }
             }
@@ -262,6 +283,11 @@ final class Board {
         int[][] result = new int[strictIndex().size()][];
         strictIndex().forEach((group, at) -> result[at] = group.onHost.clone());
         return result;
+    }
+
+    /** By strict apart-rule and host, the index into its counts. */
+    int[][] strictGroupPlaces() {
+        return strictIndex().keySet().stream().map(Group::place).toArray(int[][]::new);
     }
 
     private Map<Group, Integer> strictIndex() {
@@ -335,7 +361,7 @@ final class Board {
             return false;
         }
         for (Group group : groups.get(unit)) {
-            if (group.apart && group.strict && group.onHost[host] > 0) {
+            if (group.apart && group.strict && group.near(host) > 0) {
                 return false;
             }
         }
@@ -376,7 +402,7 @@ final class Board {
         double score = 0;
         for (Group group : groups.get(unit)) {
             if (group.apart) {
-                score += group.strict ? 0 : 1e6 * group.onHost[host];
+                score += group.strict ? 0 : 1e6 * group.near(host);
             } else if (group.onHost[host] == 0 && IntStream.of(group.onHost).anyMatch(there -> there > 0)) {
                 score += 1e6;
             }
@@ -426,7 +452,7 @@ final class Board {
             count[host] += sign;
         }
         for (Group group : groups.get(unit)) {
-            group.onHost[host] += sign;
+            group.onHost[group.place[host]] += sign;
         }
     }
 
@@ -474,7 +500,7 @@ final class Board {
     void softViolations(int unit, int host, List<Plan.GivenUp> result) {
         VmId vm = members.get(unit).getFirst().id();
         for (Group group : groups.get(unit)) {
-            boolean apartBroken = group.apart && !group.strict && group.onHost[host] > 1;
+            boolean apartBroken = group.apart && !group.strict && group.near(host) > 1;
             boolean togetherBroken = !group.apart && IntStream.of(group.onHost).sum() > group.onHost[host];
             if (apartBroken || togetherBroken) {
                 result.add(new Plan.GivenUp(group.id, vm));

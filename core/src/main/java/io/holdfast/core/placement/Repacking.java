@@ -50,6 +50,7 @@ final class Repacking {
     private final double memoryScale;
     private final int[][] groups;
     private final int[][] groupOnHost;
+    private final int[][] groupPlace;
     private final int[] hostOf;
     /** Units of a host as a doubly linked list. */
     private final int[] first;
@@ -85,6 +86,7 @@ final class Repacking {
         memoryFree = board.memoryFree().clone();
         groups = board.strictGroups();
         groupOnHost = board.strictGroupCounts();
+        groupPlace = board.strictGroupPlaces();
         hostOf = new int[units];
         first = new int[hosts];
         next = new int[units];
@@ -271,7 +273,7 @@ final class Repacking {
             return false;
         }
         for (int group : groups[unit]) {
-            if (groupOnHost[group][host] > 0) {
+            if (groupOnHost[group][groupPlace[group][host]] > 0) {
                 return false;
             }
         }
@@ -344,7 +346,7 @@ final class Repacking {
         worth += sign * worthOf[unit];
         size += sign * (cpu[unit] * cpuScale + memory[unit] * memoryScale) / 2;
         for (int group : groups[unit]) {
-            groupOnHost[group][host] += sign;
+            groupOnHost[group][groupPlace[group][host]] += sign;
         }
     }
 

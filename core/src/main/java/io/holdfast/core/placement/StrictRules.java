@@ -39,6 +39,11 @@ final class StrictRules {
     private final List<BitSet> allowed = new ArrayList<>();
     private final List<int[]> apart = new ArrayList<>();
     private final List<List<Integer>> rulesOf = new ArrayList<>();
+    /** Which of the apart-rules are by site. */
+    private final BitSet bySite = new BitSet();
+    /** By host, the first host of its site; all 0 without such a rule. */
+    private int[] site;
+
     private int[] placed = new int[0];
     private int[] usedBy = new int[0];
     private final Budget budget;
@@ -57,6 +62,7 @@ final class StrictRules {
         this.hosts = hosts;
         this.budget = budget;
         this.hostKind = new int[hosts];
+        this.site = new int[hosts];
     }
 
     /** Looks at strict rules; others must not be among them. */
@@ -104,7 +110,7 @@ final class StrictRules {
         for (Rule rule : rules) {
             if (rule instanceof Rule.VmHost vmHost) {
                 restrict(vmHost, unitOf, hostIds);
-            } else if (rule instanceof Rule.Apart group && !separate(group, unitOf)) {
+            } else if (rule instanceof Rule.Apart group && !separate(group, unitOf, hostIds)) {
                 return false;
             }
         }
@@ -133,7 +139,7 @@ final class StrictRules {
                         allowed.get(Objects.requireNonNull(unitOf.get(vm))).and(named));
     }
 
-    private boolean separate(Rule.Apart rule, Map<VmId, Integer> unitOf) {
+    private boolean separate(Rule.Apart rule, Map<VmId, Integer> unitOf, List<HostId> hostIds) {
         int[] units = rule.vms().stream()
                 .distinct()
                 .mapToInt(vm -> Objects.requireNonNull(unitOf.get(vm)))
@@ -144,11 +150,15 @@ final class StrictRules {
         for (int unit : units) {
             rulesOf.get(unit).add(apart.size());
         }
+        if (rule.bySite()) {
+            bySite.set(apart.size());
+            site = rule.places(hostIds);
+        }
         apart.add(units);
         return true;
     }
 
-    /** Hosts that are allowed to the same units are of one kind. */
+    /** Hosts of one site that are allowed to the same units are of one kind. */
     private void tellHostsApart() {
         Map<BitSet, Integer> kinds = new HashMap<>();
         for (int host = 0; host < hosts; host++) {
@@ -156,6 +166,7 @@ final class StrictRules {
             for (int unit = 0; unit < allowed.size(); unit++) {
                 units.set(unit, allowed.get(unit).get(host));
             }
+            units.set(allowed.size() + site[host]);
             hostKind[host] = Objects.requireNonNullElse(kinds.putIfAbsent(units, kinds.size()), kinds.size() - 1);
         }
     }
@@ -220,6 +231,11 @@ final class StrictRules {
             for (int other : apart.get(rule)) {
                 if (placed[other] != NONE) {
                     result.clear(placed[other]);
+                    for (int host = 0; bySite.get(rule) && host < hosts; host++) {
+                        if (site[host] == site[placed[other]]) {
+                            result.clear(host);
+                        }
+                    }
                 }
             }
         }
@@ -245,20 +261,21 @@ final class StrictRules {
         int[] holder = new int[hosts];
         Arrays.fill(holder, NONE);
         for (int unit : apart.get(rule)) {
-            if (placed[unit] == NONE && !augment(unit, holder, new BitSet(hosts))) {
+            if (placed[unit] == NONE && !augment(rule, unit, holder, new BitSet(hosts))) {
                 return false;
             }
         }
         return true;
     }
 
-    private boolean augment(int unit, int[] holder, BitSet tried) {
+    private boolean augment(int rule, int unit, int[] holder, BitSet tried) {
         BitSet left = left(unit);
         for (int host = left.nextSetBit(0); host >= 0; host = left.nextSetBit(host + 1)) {
-            if (!tried.get(host)) {
-                tried.set(host);
-                if (holder[host] == NONE || augment(holder[host], holder, tried)) {
-                    holder[host] = unit;
+            int place = bySite.get(rule) ? site[host] : host;
+            if (!tried.get(place)) {
+                tried.set(place);
+                if (holder[place] == NONE || augment(rule, holder[place], holder, tried)) {
+                    holder[place] = unit;
                     return true;
                 }
             }

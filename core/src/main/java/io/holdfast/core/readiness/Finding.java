@@ -71,6 +71,22 @@ public enum Finding {
     ARBITER_UNKNOWN(
             "Nobody knows whether the arbiter is counted. Look at \"holdfast arbiter status\".",
             "不知道仲裁服务是否已计票。请查看 \"holdfast arbiter status\"。"),
+    VOTES_SPREAD("The management keeps its majority after the loss of any one site.", "任一站点故障后，管理服务仍保有多数票。"),
+    VOTES_SHARE_SITE(
+            "The loss of site {0} would stop the management, because it takes {1} along. Put one management node at each site, and the arbiter at a third.",
+            "站点 {0} 故障会同时失去 {1}，管理服务将停止。请在每个站点各部署一个管理节点，并将仲裁服务放在第三站点。"),
+    VOTES_UNKNOWN(
+            "No second management node is known, so the loss of a site may stop the management. Look at \"holdfast ha status\".",
+            "未发现第二个管理节点，站点故障可能使管理服务停止。请查看 \"holdfast ha status\"。"),
+    VOTE_SITE_UNKNOWN(
+            "The site of {0} is not known. Name it: \"holdfast cluster set {1} --management-site ADDRESS=SITE\".",
+            "{0} 未登记站点。请登记：\"holdfast cluster set {1} --management-site 地址=站点\"。"),
+    HOST_SITE_UNKNOWN(
+            "The site of {0} is not known. Name it: \"holdfast host set HOST --site NAME\".",
+            "{0} 未登记站点。请登记：\"holdfast host set 主机 --site 名称\"。"),
+    POOL_NOT_STRETCHED(
+            "Ceph pool {0} is not in stretch mode, so the loss of a site may stop it. See \"holdfast help stretched-cluster\".",
+            "Ceph 存储池 {0} 未启用延伸模式，站点故障可能使其停止服务。请参阅 \"holdfast help stretched-cluster\"。"),
     BACKUP_FRESH("The manager's data were backed up {0} hours ago.", "管理节点的数据已于 {0} 小时前备份。"),
     BACKUP_OLD(
             "The last backup of the manager's data is {0} days old. Have one made every night: \"holdfast backup schedule FOLDER\".",

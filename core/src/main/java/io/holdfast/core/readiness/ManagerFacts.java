@@ -2,6 +2,7 @@ package io.holdfast.core.readiness;
 
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.stretch.VoteSites;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,10 +25,23 @@ public record ManagerFacts(
         @Nullable Long certificateDays,
         @Nullable Long backupWallMillis,
         @Nullable DiskSpace disk,
-        Map<HostId, OfHost> hosts) {
+        Map<HostId, OfHost> hosts,
+        VoteSites votes) {
     public ManagerFacts {
         nodes = Set.copyOf(nodes);
         hosts = Map.copyOf(hosts);
+    }
+
+    /** Of a manager that knows no sites. */
+    public ManagerFacts(
+            String version,
+            @Nullable Pair pair,
+            Set<HostId> nodes,
+            @Nullable Long certificateDays,
+            @Nullable Long backupWallMillis,
+            @Nullable DiskSpace disk,
+            Map<HostId, OfHost> hosts) {
+        this(version, pair, nodes, certificateDays, backupWallMillis, disk, hosts, VoteSites.UNKNOWN);
     }
 
     /** Two management nodes. */

@@ -11,12 +11,25 @@ import java.util.List;
  * @param bmcSurvives a BMC still answers after its host has lost power or all networks
  * @param leader the management node that leads fails at the same instant
  * @param standby the other node of a pair fails at the same instant
+ * @param site its hosts are among {@code hosts}, and its management nodes and arbiter share their fate; empty: none
  */
 public record Outage(
-        List<HostId> hosts, Plane plane, List<String> only, boolean bmcSurvives, boolean leader, boolean standby) {
+        List<HostId> hosts,
+        Plane plane,
+        List<String> only,
+        boolean bmcSurvives,
+        boolean leader,
+        boolean standby,
+        String site) {
     public Outage {
         hosts = List.copyOf(hosts);
         only = List.copyOf(only);
+    }
+
+    /** Of no whole site. */
+    public Outage(
+            List<HostId> hosts, Plane plane, List<String> only, boolean bmcSurvives, boolean leader, boolean standby) {
+        this(hosts, plane, only, bmcSurvives, leader, standby, "");
     }
 
     /** The loss of one datastore or network; of the whole plane if {@code only} is empty. */
@@ -31,7 +44,9 @@ public record Outage(
         STORAGE,
         BUSINESS,
         /** Management, storage and business together: the hosts hang on one physical switch. */
-        NETWORKS
+        NETWORKS,
+        /** The link to the other sites, where the storage goes on. */
+        LINK
     }
 
     /** Whether anything fails. */
@@ -41,12 +56,14 @@ public record Outage(
 
     /** Whether nobody hears anything of its hosts any more. */
     public boolean silences() {
-        return plane == Plane.POWER || plane == Plane.NETWORKS;
+        return plane == Plane.POWER || plane == Plane.NETWORKS || plane == Plane.LINK;
     }
 
     /** Whether it takes this datastore or network from its hosts. */
     public boolean cuts(Plane of, String part) {
-        return (plane == of || (plane == Plane.NETWORKS && of != Plane.POWER))
+        return (plane == of
+                        || (plane == Plane.NETWORKS && of != Plane.POWER)
+                        || (plane == Plane.LINK && (of == Plane.MANAGEMENT || of == Plane.STORAGE)))
                 && (only.isEmpty() || only.contains(part));
     }
 }

@@ -8,6 +8,7 @@ public enum Topic {
     SERVICE,
     MANAGEMENT,
     ARBITER,
+    STRETCH,
     BACKUP,
     VM_BACKUP,
     RECOVERY_PLAN,

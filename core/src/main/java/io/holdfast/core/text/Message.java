@@ -703,6 +703,18 @@ public enum Message implements Wording {
             ERROR,
             "The pool of datastore {0} has size {1}, min_size {2} and failure domain {3}. It needs three replicas on different hosts, and min_size 2.",
             "数据存储 {0} 的存储池 size 为 {1}，min_size 为 {2}，故障域为 {3}。需要分布在不同主机上的三个副本，且 min_size 为 2。"),
+    ALARM_CEPH_STRETCH(
+            ERROR,
+            "The stretched pool of datastore {0} has size {1} and min_size {2}. It needs size 4, min_size 2, and a CRUSH rule for two hosts at each site.",
+            "数据存储 {0} 的延伸存储池 size 为 {1}，min_size 为 {2}。需要 size 为 4、min_size 为 2，且 CRUSH 规则在每个站点选择两台主机。"),
+    ALARM_CEPH_SITE(
+            ERROR,
+            "Datastore {0} rests on one site: the other is lost, or still catching up. Bring that site back, and switch no storage host off.",
+            "数据存储 {0} 目前仅依靠一个站点：另一站点已失联或仍在同步。请恢复该站点，期间不要关闭任何存储主机。"),
+    ALARM_LEADER_CUT_OFF(
+            ERROR,
+            "Site {0} is silent, and {1} virtual machines have no storage at the leader's site. Mend the link, or see \"holdfast help stretched-cluster\".",
+            "站点 {0} 失联，且有 {1} 台虚拟机在主管理节点所在站点无法访问存储。请修复链路，或参阅 \"holdfast help stretched-cluster\"。"),
     ALARM_CEPH_PAUSE(
             ERROR,
             "Datastore {0} may pause for {1} ms when a Ceph host dies, but virtual machines survive only {2} ms. Choose a longer lease profile, such as array.",
@@ -802,6 +814,10 @@ public enum Message implements Wording {
 
     // Management nodes and their arbiter
     MANAGER_HANDED_OVER(WARNING, "Management node {0} handed the leadership over to {1}.", "管理节点 {0} 已将主节点角色移交给 {1}。"),
+    MANAGER_FOLLOWS_STORAGE(
+            WARNING,
+            "Management node {0} hands over, because the storage serves at a site that only a standby hears.",
+            "存储正在只有备用管理节点能联系到的站点提供服务，管理节点 {0} 因此移交主节点角色。"),
     MANAGER_TOOK_OVER(
             WARNING,
             "Management node {0} was silent; {1} took over {2} ms after its last sign.",

@@ -74,6 +74,7 @@ public enum Phrase implements Wording {
             "Service {0} would no longer meet its recovery time after the loss of {1}.", "{1}故障后，服务 {0} 将无法达到恢复时间目标。"),
     LOSS_OF_HOST("host {0}", "主机 {0} "),
     LOSS_OF_RACK("rack {0}", "机架 {0} "),
+    LOSS_OF_SITE("site {0}", "站点 {0} "),
     PROBE_NO_HOST("its host does not answer", "其主机无应答"),
     PROBE_SEALED(
             "the probe was sealed with another secrets.key. Restore that file, or set the service anew",
@@ -206,6 +207,8 @@ public enum Phrase implements Wording {
     RESERVE_HOSTS("any {0} hosts", "任意 {0} 台主机"),
     RESERVE_RACK("any one rack", "任意一个机架"),
     RESERVE_OR_RACK("{0} or one rack", "{0}或一个机架"),
+    RESERVE_SITE("any one site", "任意一个站点"),
+    RESERVE_OR_SITE("{0} or one site", "{0}或一个站点"),
     GAP_NOW("Even now there is no place for {0}: {1}.", "{0} 目前就无处运行：{1}。"),
     GAP_CERTAIN("After a failure of {0}, {1} would stay down: {2}.", "{0} 故障后，{1} 将无法恢复：{2}。"),
     GAP_POSSIBLE("After a failure of {0}, {1} might stay down: {2}.", "{0} 故障后，{1} 可能无法恢复：{2}。"),

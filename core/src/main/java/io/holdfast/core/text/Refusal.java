@@ -344,6 +344,10 @@ public enum Refusal implements Text {
     REJECT_VM_RUNS("Virtual machine {0} may still run on host {1}. Stop it first.", "虚拟机 {0} 可能仍在主机 {1} 上运行。请先停止。"),
     REJECT_VM_IN_RULE("Virtual machine {0} is named by rule {1}. Change the rule first.", "规则 {1} 引用了虚拟机 {0}。请先更改规则。"),
     REJECT_HOST_IN_RULE("Host {0} is named by rule {1}. Change the rule first.", "规则 {1} 引用了主机 {0}。请先更改规则。"),
+    REJECT_NO_HOST_AT_SITE("No host stands at site {0}. Give the hosts their sites first.", "站点 {0} 没有主机。请先登记主机的站点。"),
+    REJECT_NOT_STRETCHED(
+            "The hosts stand at fewer than two sites. Give them their sites first.", "主机所在的站点少于两个。请先登记主机的站点。"),
+    REJECT_HOSTS_AND_SITES("A rule names either hosts or sites. Make two rules.", "一条规则只能指定主机或站点之一。请分成两条规则。"),
     REJECT_HOST_FOR_RULES(
             "Without host {0} the strict rules {1} cannot all hold. Change or remove one of them, or make one of them soft.",
             "移除主机 {0} 后，严格规则 {1} 无法同时成立。请更改或删除其中之一，或将其改为宽松规则。"),

@@ -10,6 +10,7 @@ import io.holdfast.core.arbiter.ArbiterRule.Seen;
 import io.holdfast.core.inventory.HostId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -395,5 +396,15 @@ class ArbiterRuleTest {
             assertThat(placement.home()).isEmpty();
             assertThat(look(0, 100)).isEmpty();
         }
+    }
+
+    @Test
+    void aHostAtTheSiteOfANodeIsTheLastChoice() {
+        hosts.set(
+                1,
+                new ArbiterCandidate(
+                        new HostId("b"), "b", "10.0.1.b", true, false, true, true, false, false, false, true));
+        assertThat(ArbiterRule.choose(hosts, placement, Map.of())).contains(hosts.get(2));
+        assertThat(ArbiterRule.choose(hosts.subList(0, 2), placement, Map.of())).contains(hosts.get(1));
     }
 }

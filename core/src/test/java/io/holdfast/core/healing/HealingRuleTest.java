@@ -38,6 +38,7 @@ class HealingRuleTest {
     private int members = 2;
     private String arbiter = "9";
     private boolean arbiterSilent;
+    private Map<String, String> sites = Map.of();
     private List<ArbiterCandidate> hosts = List.of(host("h1", "1", false), host("h3", "3", true));
     private final Set<String> listening = new HashSet<>(Set.of("3", "4"));
     private final Map<String, String> objections = new HashMap<>();
@@ -52,7 +53,17 @@ class HealingRuleTest {
         HealingSight.Nodes nodes = new HealingSight.Nodes(
                 self, List.of(new HealingSight.Peer("", peer, heard, heard)), members, arbiterSilent);
         return new HealingSight(
-                now, pair, busy, nodes, arbiter, hosts, listening, objections, ended == null ? job : null, ended);
+                now,
+                pair,
+                busy,
+                nodes,
+                arbiter,
+                hosts,
+                listening,
+                objections,
+                ended == null ? job : null,
+                ended,
+                sites);
     }
 
     /** Looks once a second, as the shell does. */
@@ -454,5 +465,12 @@ class HealingRuleTest {
             }
         }
         return copied.size();
+    }
+
+    @Test
+    void aSpareAtTheSiteOfTheLostNodeGoesFirst() {
+        sites = Map.of("1", "a", "2", "b", "3", "b", "4", "a");
+        pass(62);
+        assertThat(doing()).isEqualTo("COPY 4");
     }
 }

@@ -48,7 +48,17 @@ class MembershipTest {
 
     private HealingSight seen() {
         return new HealingSight(
-                now, true, false, nodes(), "9", List.of(), listening, Map.of(), ended == null ? job : null, ended);
+                now,
+                true,
+                false,
+                nodes(),
+                "9",
+                List.of(),
+                listening,
+                Map.of(),
+                ended == null ? job : null,
+                ended,
+                Map.of());
     }
 
     private void pass(int seconds) {

@@ -18,6 +18,7 @@ import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.movement.HostWork;
+import io.holdfast.core.stretch.VoteSites;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
@@ -39,10 +40,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -449,14 +452,47 @@ public final class ArbiterPlacer {
             NodeList.heard(document)
                     .forEach(peer -> nodes.add(peer.path("address").asText()));
         }
+        Map<String, String> sites = sites();
+        Set<String> nodeSites =
+                nodes.stream().map(sites::get).filter(Objects::nonNull).collect(Collectors.toSet());
         List<ArbiterCandidate> all = new ArrayList<>();
         for (State state : parts.clusters().states()) {
-            state.hosts().values().forEach(host -> all.add(candidate(state, host, nodes)));
+            state.hosts().values().forEach(host -> all.add(candidate(state, host, nodes, nodeSites)));
         }
         return all;
     }
 
-    private ArbiterCandidate candidate(State state, Host host, Set<String> nodes) {
+    /** The site of each machine that has one, by its address. A host's own goes first. */
+    public Map<String, String> sites() {
+        Map<String, String> sites = new TreeMap<>();
+        for (State state : parts.clusters().states()) {
+            state.cluster().settings().managementSites().forEach(sites::putIfAbsent);
+            state.hosts().values().stream()
+                    .filter(host -> !host.site().isEmpty())
+                    .forEach(host -> sites.put(withoutPort(host.managementAddress()), host.site()));
+        }
+        return sites;
+    }
+
+    /** Where the nodes of a pair and their arbiter stand, this node first. */
+    public VoteSites voteSites() {
+        JsonNode document = parts.supervisor().get().document();
+        if (document == null) {
+            return VoteSites.UNKNOWN;
+        }
+        List<String> addresses =
+                new ArrayList<>(List.of(document.path("address").asText()));
+        addresses.addAll(NodeList.addresses(document));
+        where().map(ArbiterPlacement::address)
+                .filter(address -> !address.isEmpty())
+                .ifPresent(addresses::add);
+        Map<String, String> sites = sites();
+        return new VoteSites(addresses.stream()
+                .map(address -> new VoteSites.Vote(address, sites.getOrDefault(address, "")))
+                .toList());
+    }
+
+    private ArbiterCandidate candidate(State state, Host host, Set<String> nodes, Set<String> nodeSites) {
         HostHealth health =
                 Objects.requireNonNullElseGet(state.health().get(host.id()), () -> HostHealth.unknown(host.id(), 0));
         HostWork work = state.hostWork().get(host.id());
@@ -477,7 +513,8 @@ public final class ArbiterPlacer {
                 parts.sights()
                         .of(host.id())
                         .filter(sight -> sight.status().getRunning())
-                        .isPresent());
+                        .isPresent(),
+                nodeSites.contains(host.site()));
     }
 
     static String withoutPort(String address) {

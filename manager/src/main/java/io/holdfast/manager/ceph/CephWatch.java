@@ -3,7 +3,9 @@ package io.holdfast.manager.ceph;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Alarm;
+import io.holdfast.core.Event;
 import io.holdfast.core.State;
+import io.holdfast.core.ceph.PoolFacts;
 import io.holdfast.core.ceph.PoolRules;
 import io.holdfast.core.ceph.StorageHosts;
 import io.holdfast.core.decision.placement.Grants;
@@ -25,13 +27,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Has a host read the state of each Ceph datastore while this manager leads. Nothing is decided by it. */
+/** Has a host read the state of each Ceph datastore while this manager leads. No proof depends on it. */
 public final class CephWatch {
     private static final long PERIOD_SECONDS = 10;
 
@@ -86,6 +89,7 @@ public final class CephWatch {
                 answer instanceof HostCalls.Work.Done done ? done.result().getCephStatus() : null;
         if (status != null) {
             noteServing(state, datastore.id(), status);
+            tellCore(state, datastore.id(), status);
             found.addAll(PoolRules.breaches(
                     datastore.name(),
                     CephRequests.facts(status),
@@ -102,6 +106,16 @@ public final class CephWatch {
                     Message.ALARM_CEPH_UNKNOWN, List.of(datastore.name(), CephRequests.detail(answer))));
         }
         store(datastore.id(), status, found);
+    }
+
+    private void tellCore(State state, DatastoreId id, CephStatus status) {
+        boolean lost = status.getStretch().getSiteLost();
+        if (status.hasStretch()
+                && lost != state.alarms().containsKey(Message.ALARM_CEPH_SITE.name() + "/" + id.value())) {
+            clusters.all().stream()
+                    .filter(loop -> loop.cluster().equals(state.cluster().id()))
+                    .forEach(loop -> loop.learn(now -> new Event.PoolRead(now, id, lost)));
+        }
     }
 
     /**
@@ -189,11 +203,9 @@ public final class CephWatch {
                 .toList();
     }
 
-    /** The estimate of the pool's longest pause; 0: none is known. */
-    public long pauseMillis(DatastoreId id) {
-        return sights.get(id) instanceof Sight sight && sight.status() instanceof CephStatus status
-                ? status.getPauseMillis()
-                : 0;
+    /** What the pool has told last; empty: it is none, or has not answered. */
+    public Optional<PoolFacts> facts(DatastoreId id) {
+        return Optional.ofNullable(sights.get(id)).map(Sight::status).map(CephRequests::facts);
     }
 
     /** Adds the CephStatus of openapi.yaml to the view of a datastore, if one is known. */
@@ -216,6 +228,10 @@ public final class CephWatch {
                         .replicas(status.getReplicas())
                         .minReplicas(status.getMinReplicas())
                         .failureDomain(status.getFailureDomain())
+                        .stretch(
+                                !status.getStretch().getEnabled()
+                                        ? null
+                                        : status.getStretch().getSiteLost() ? "one-site" : "both-sites")
                         .degradedShare(status.getDegradedShare())
                         .recoveryBytesPerSecond(status.getRecoveryBytesPerSecond())
                         .reasons(status.getReasonsList())

@@ -13,9 +13,12 @@ import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.settings.ShutdownPolicy;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +99,9 @@ public record ClusterChange(
         if (reserve != null) {
             all.add(reserve(reserve));
         }
+        if (fields.object("managementSites") instanceof Fields sites) {
+            all.add(managementSites(sites));
+        }
         Fields brake = fields.object("brake");
         if (brake != null) {
             all.add(brake(brake));
@@ -157,13 +163,27 @@ public record ClusterChange(
     private static UnaryOperator<ClusterSettings> reserve(Fields fields) {
         Integer hosts = fields.has("hosts") ? fields.integer("hosts") : null;
         Boolean rack = fields.has("rack") ? fields.flag("rack") : null;
+        Boolean site = fields.has("site") ? fields.flag("site") : null;
         ReservePolicy.Admission admission =
                 fields.has("admission") ? fields.constant("admission", ReservePolicy.Admission.values()) : null;
         fields.end();
         return settings -> settings.withReserve(new ReservePolicy(
                 hosts == null ? settings.reserve().hosts() : hosts,
                 rack == null ? settings.reserve().rack() : rack,
+                site == null ? settings.reserve().site() : site,
                 admission == null ? settings.reserve().admission() : admission));
+    }
+
+    private static UnaryOperator<ClusterSettings> managementSites(Fields fields) {
+        Map<String, String> given = new TreeMap<>();
+        fields.names()
+                .forEach(address -> given.put(Addresses.host("managementSites", address), fields.text(address, "")));
+        return settings -> {
+            Map<String, String> all = new TreeMap<>(settings.managementSites());
+            all.putAll(given);
+            all.values().removeIf(String::isEmpty);
+            return settings.withManagementSites(all);
+        };
     }
 
     private static UnaryOperator<ClusterSettings> brake(Fields fields) {

@@ -438,6 +438,7 @@ public final class DatastoreRoutes {
                 host.networks(),
                 host.admin(),
                 host.rack(),
+                host.site(),
                 host.qualification());
     }
 

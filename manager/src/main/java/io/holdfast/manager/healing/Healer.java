@@ -249,7 +249,8 @@ public final class Healer implements AutoCloseable {
                 watch.listening(roster),
                 watch.objections(),
                 present == null || ended != null ? null : present.job,
-                ended);
+                ended,
+                parts.arbiter().sites());
     }
 
     private HealingSight.@Nullable Nodes nodes() {

@@ -19,7 +19,7 @@ public record HealingView(Roster roster, HealingRule rule, HealingSight seen, bo
     public static final HealingView NONE = new HealingView(
             Roster.EMPTY,
             HealingRule.BEGIN,
-            new HealingSight(0, false, false, null, "", List.of(), Set.of(), Map.of(), null, null),
+            new HealingSight(0, false, false, null, "", List.of(), Set.of(), Map.of(), null, null, Map.of()),
             false);
 
     /** As the interface shows it. */

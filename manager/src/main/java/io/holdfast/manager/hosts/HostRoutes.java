@@ -192,6 +192,7 @@ public final class HostRoutes {
         @Nullable
         String address = fields.has("address") ? Addresses.host(fields.path("address"), fields.text("address")) : null;
         @Nullable String rack = fields.has("rack") ? fields.text("rack", "") : null;
+        @Nullable String site = fields.has("site") ? fields.text("site", "") : null;
         boolean bmcChanged = replaced || fields.has("bmc");
         BmcAccess former = !replaced && bmcChanged && found.thing().bmc() instanceof Bmc old
                 ? BmcAccess.of(old, ledger::secret)
@@ -222,6 +223,7 @@ public final class HostRoutes {
                                     networks == null ? old.networks() : networks,
                                     old.admin(),
                                     rack == null ? old.rack() : rack,
+                                    site == null ? old.site() : site,
                                     old.qualification());
                             List<Request> requests = withNetworks(state, host.networks(), new Request.ChangeHost(host));
                             if (replaced) {

@@ -13,6 +13,7 @@ import io.holdfast.manager.engine.CommandRunner;
 import io.holdfast.manager.link.AgentConfigurations;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.VmCopies;
+import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.LeadershipStore;
 import io.holdfast.manager.store.Ledger;
@@ -202,6 +203,11 @@ public final class Leading {
         LOG.info("Hands the leadership over");
         Objects.requireNonNull(role).handOver();
         var _ = takenInIsDealtWith().whenComplete((done, late) -> pair.stepDown());
+    }
+
+    /** See {@link LeadershipStore#offer}. */
+    public void offer(AccessRecord word) {
+        Objects.requireNonNull(node.pair()).store().offer(word);
     }
 
     private CompletableFuture<Void> takenInIsDealtWith() {

@@ -90,6 +90,11 @@ public record CephRequests(HostCalls calls) {
                 status.getMinReplicas(),
                 status.getFailureDomain(),
                 status.getPauseMillis(),
-                status.getSharedAddressesList());
+                status.getSharedAddressesList(),
+                status.getStretch().getEnabled()
+                        ? new PoolFacts.Stretch(
+                                status.getStretch().getReplicasPerSite(),
+                                status.getStretch().getSiteLost())
+                        : null);
     }
 }

@@ -5,9 +5,11 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.Now;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.ceph.PoolFacts;
 import io.holdfast.core.decision.readiness.CpuModelCheck;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.SecureBootCheck;
+import io.holdfast.core.decision.readiness.SiteCheck;
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Cluster;
@@ -23,6 +25,7 @@ import io.holdfast.core.readiness.Outlook;
 import io.holdfast.core.readiness.PatienceCheck;
 import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.readiness.Readiness;
+import io.holdfast.core.stretch.VoteSites;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -47,7 +50,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +84,7 @@ public final class ReadinessDesk {
     private final RecoveryWatch recoveryTimes;
     private final Map<ClusterId, Readiness> latest = new ConcurrentHashMap<>();
     private final List<Function<State, List<Check>>> sources = new CopyOnWriteArrayList<>();
-    private volatile ToLongFunction<DatastoreId> poolPauseMillis = datastore -> 0;
+    private volatile Function<DatastoreId, Optional<PoolFacts>> pools = datastore -> Optional.empty();
 
     /**
      * Where the facts come from.
@@ -124,9 +126,9 @@ public final class ReadinessDesk {
         sources.add(lines);
     }
 
-    /** Names the source of the longest pause of each Ceph pool; 0: it is none, or has not told. */
-    public void judgePoolsBy(ToLongFunction<DatastoreId> pauseMillis) {
-        poolPauseMillis = pauseMillis;
+    /** Names the source of what each Ceph pool has told. */
+    public void judgePoolsBy(Function<DatastoreId, Optional<PoolFacts>> told) {
+        pools = told;
     }
 
     /** Begins to judge. */
@@ -190,7 +192,10 @@ public final class ReadinessDesk {
         int ofCluster =
                 (int) checks.stream().takeWhile(check -> check.host() == null).count();
         for (Datastore datastore : state.datastores().values()) {
-            long millis = poolPauseMillis.applyAsLong(datastore.id());
+            Optional<PoolFacts> pool = pools.apply(datastore.id());
+            pool.flatMap(told -> SiteCheck.ofPool(state, datastore.name(), told))
+                    .ifPresent(line -> checks.add(ofCluster, line));
+            long millis = pool.map(PoolFacts::pauseMillis).orElse(0L);
             PatienceCheck.ofPool(state.cluster(), state.hosts().values(), datastore.name(), millis)
                     .ifPresent(line -> checks.add(ofCluster, line));
         }
@@ -248,7 +253,20 @@ public final class ReadinessDesk {
                 days(wall, parts.files().certificateEnds()),
                 parts.files().backedUp(),
                 parts.files().disk(),
-                hosts);
+                hosts,
+                parts.arbiter()
+                        .get()
+                        .map(placer -> supervisor == null ? onlyVote(placer.sites()) : placer.voteSites())
+                        .orElse(VoteSites.UNKNOWN));
+    }
+
+    private static VoteSites onlyVote(Map<String, String> sites) {
+        Set<InetAddress> own = sites.isEmpty() ? Set.of() : ownAddresses();
+        return new VoteSites(sites.entrySet().stream()
+                .filter(machine -> isAmong(own, machine.getKey()))
+                .limit(1)
+                .map(machine -> new VoteSites.Vote(machine.getKey(), machine.getValue()))
+                .toList());
     }
 
     private static @Nullable Long days(long wall, @Nullable Long ends) {

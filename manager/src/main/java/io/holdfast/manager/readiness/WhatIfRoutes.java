@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.readiness.Outlook;
+import io.holdfast.core.stretch.HostSites;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.clusters.ClusterChange;
 import io.holdfast.manager.http.Answers;
@@ -98,6 +99,16 @@ public final class WhatIfRoutes {
             hosts.addAll(inRack);
         }
         Outage.Plane plane = fields.has("plane") ? fields.constant("plane", Outage.Plane.values()) : Outage.Plane.POWER;
+        String site = "";
+        if (fields.has("site") || plane == Outage.Plane.LINK) {
+            site = fields.text("site");
+            List<HostId> there = HostSites.of(state.hosts().values()).get(site);
+            if (there == null) {
+                throw ProblemException.of(
+                        Rejected.reject(Rejected.Code.NOT_FOUND, "site", Refusal.REJECT_NO_HOST_AT_SITE, site));
+            }
+            hosts.addAll(there);
+        }
         List<String> only = parts(fields, state, plane);
         if (hosts.isEmpty() && plane != Outage.Plane.POWER) {
             hosts.addAll(state.hosts().keySet());
@@ -108,7 +119,8 @@ public final class WhatIfRoutes {
                 only,
                 fields.flag("bmcSurvives", false),
                 fields.flag("leader", false),
-                fields.flag("standby", false));
+                fields.flag("standby", false),
+                site);
     }
 
     private static List<String> parts(Fields fields, State state, Outage.Plane plane) {

@@ -1,12 +1,14 @@
 package io.holdfast.manager.rules;
 
 import io.holdfast.api.Api;
+import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
@@ -20,7 +22,9 @@ import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.References;
 import io.javalin.http.Context;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Placement rules and start dependencies of a cluster. What cannot hold is refused by the core when it is written. */
 public final class RuleRoutes {
@@ -90,9 +94,20 @@ public final class RuleRoutes {
         Kind kind = fields.constant("kind", Kind.values());
         Rule rule = switch (kind) {
             case TOGETHER -> new Rule.Together(id, fields.flag("strict", true), vms(fields, "vms", state));
-            case APART -> new Rule.Apart(id, fields.flag("strict", true), vms(fields, "vms", state));
+            case APART ->
+                new Rule.Apart(
+                        id,
+                        fields.flag("strict", true),
+                        vms(fields, "vms", state),
+                        fields.flag("bySite", false),
+                        List.of());
             case VM_HOST ->
-                new Rule.VmHost(id, fields.flag("strict", true), vms(fields, "vms", state), hosts(fields, state));
+                new Rule.VmHost(
+                        id,
+                        fields.flag("strict", true),
+                        vms(fields, "vms", state),
+                        hosts(fields, state),
+                        sites(fields));
             case DEPENDS_ON ->
                 new Rule.DependsOn(
                         id,
@@ -126,6 +141,19 @@ public final class RuleRoutes {
         return result;
     }
 
+    private static List<Rule.SitePriority> sites(Fields fields) {
+        Map<String, Rule.SitePriority> result = new LinkedHashMap<>();
+        for (Fields entry : fields.objects("sites")) {
+            String site = entry.text("site");
+            result.put(site, new Rule.SitePriority(site, entry.integer("priority", 0)));
+            entry.end();
+        }
+        if (!result.isEmpty() && !fields.objects("hosts").isEmpty()) {
+            throw ProblemException.of(Rejected.reject(Rejected.Code.INVALID, "sites", Refusal.REJECT_HOSTS_AND_SITES));
+        }
+        return List.copyOf(result.values());
+    }
+
     private static Api.Rule known(State state, RuleId id) {
         Rule rule = state.rules().get(id);
         if (rule == null) {
@@ -140,11 +168,22 @@ public final class RuleRoutes {
             case Rule.Together together ->
                 result.kind(Api.Rule.KIND_TOGETHER).strict(together.strict()).vms(references(state, together.vms()));
             case Rule.Apart apart ->
-                result.kind(Api.Rule.KIND_APART).strict(apart.strict()).vms(references(state, apart.vms()));
+                result.kind(Api.Rule.KIND_APART)
+                        .strict(apart.strict())
+                        .vms(references(state, apart.vms()))
+                        .bySite(apart.bySite() ? true : null);
             case Rule.VmHost vmHost ->
                 result.kind(Api.Rule.KIND_VM_HOST)
                         .strict(vmHost.strict())
                         .vms(references(state, vmHost.vms()))
+                        .sites(
+                                vmHost.sites().isEmpty()
+                                        ? null
+                                        : vmHost.sites().stream()
+                                                .map(entry -> new Api.SitePriority()
+                                                        .site(entry.site())
+                                                        .priority(entry.priority()))
+                                                .toList())
                         .hosts(vmHost.hosts().stream()
                                 .map(entry -> host(state, entry))
                                 .toList());

@@ -17,8 +17,10 @@ import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
@@ -79,6 +81,12 @@ final class AddedFields {
                             + "\"bmcAnswerMillis\":0,\"powerOffMillis\":0,\"leaseWrites\":[],\"preemptMillis\":0,"
                             + "\"moveBytesPerSecond\":0}"),
             Field.of(GuestDevices.class, "secureBoot2023", "false"),
+            Field.of(Host.class, "site", "\"\""),
+            Field.of(Rule.VmHost.class, "sites", "[]"),
+            Field.of(Rule.Apart.class, "bySite", "false"),
+            Field.of(Rule.Apart.class, "sites", "[]"),
+            Field.of(ReservePolicy.class, "site", "false"),
+            Field.of(ClusterSettings.class, "managementSites", "{}"),
             Field.of(Bmc.class, "certificate", "\"\""),
             Field.of(Bmc.class, "timeoutMillis", "20000"),
             Field.of(Bmc.class, "outlets", "[]"),

@@ -26,6 +26,7 @@ public final class SqlLeadershipStore implements LeadershipStore {
     private final boolean replicated;
     private final Session session;
     private final Session glimpses;
+    private final Session offers;
 
     /**
      * @param answerLimit of one call; should be above the database's longest write pause, or each pause costs a new
@@ -34,6 +35,7 @@ public final class SqlLeadershipStore implements LeadershipStore {
     public SqlLeadershipStore(Database database, Duration answerLimit) {
         this.replicated = database.replicated();
         this.session = new Session(database, answerLimit);
+        this.offers = new Session(database, answerLimit);
         this.glimpses = new Session(database.unsynchronized(), answerLimit);
     }
 
@@ -120,12 +122,24 @@ public final class SqlLeadershipStore implements LeadershipStore {
         });
     }
 
+    @Override
+    public void offer(AccessRecord word) {
+        int _ = offers.run(query -> query.insertInto(ACCESS_RECORDS)
+                .set(ACCESS_RECORDS.KIND, word.kind())
+                .set(ACCESS_RECORDS.ID, word.id())
+                .set(ACCESS_RECORDS.CONTENT, word.content())
+                .onDuplicateKeyUpdate()
+                .set(ACCESS_RECORDS.CONTENT, word.content())
+                .execute());
+    }
+
     private static Condition heldBy(String holder, long epoch) {
         return LEADERSHIP.ID.eq(ROW).and(LEADERSHIP.HOLDER.eq(holder)).and(LEADERSHIP.EPOCH.eq(epoch));
     }
 
     @Override
     public void close() {
+        offers.close();
         glimpses.close();
         session.close();
     }

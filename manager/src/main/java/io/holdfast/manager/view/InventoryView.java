@@ -30,6 +30,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.HostWork;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.stretch.HostSites;
 import io.holdfast.manager.power.PowerReading;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.protocol.lease.InitiatorName;
@@ -94,6 +95,7 @@ public final class InventoryView {
                 .reserve(new Api.ReservePolicy()
                         .hosts(settings.reserve().hosts())
                         .rack(settings.reserve().rack())
+                        .site(settings.reserve().site())
                         .admission(Texts.code(settings.reserve().admission())))
                 .brake(new Api.Brake()
                         .sharePercent(settings.brake().sharePercent())
@@ -101,6 +103,8 @@ public final class InventoryView {
                         .windowMillis(settings.brake().windowMillis()))
                 .networks(List.copyOf(networks))
                 .racks(List.copyOf(racks))
+                .sites(List.copyOf(HostSites.of(state.hosts().values()).keySet()))
+                .managementSites(settings.managementSites())
                 .json();
     }
 
@@ -138,6 +142,7 @@ public final class InventoryView {
                 .address(host.managementAddress())
                 .leaseSlot(host.leaseSlot())
                 .rack(host.rack())
+                .site(host.site())
                 .initiator(InitiatorName.of(id))
                 .networks(host.networks().stream().map(InventoryView::network).toList())
                 .bridges(PlaneView.bridges(host, health))

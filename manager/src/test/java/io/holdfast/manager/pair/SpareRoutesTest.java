@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class SpareRoutesTest {
     private static void remove(boolean used, Set<String> listening) {
         Roster.Spare spare = new Roster.Spare("host3", "10.0.0.3", null, "", used);
-        HealingSight seen = new HealingSight(0, true, false, null, "", List.of(), listening, Map.of(), null, null);
+        HealingSight seen =
+                new HealingSight(0, true, false, null, "", List.of(), listening, Map.of(), null, null, Map.of());
         SpareRoutes.requireRemovable(spare, new HealingView(Roster.EMPTY.with(spare), HealingRule.BEGIN, seen, true));
     }
 

@@ -17,6 +17,7 @@ import io.holdfast.provider.schema.Change;
 import io.holdfast.provider.schema.Refusal;
 import io.holdfast.provider.schema.Values;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code holdfast_rule}. */
@@ -26,6 +27,12 @@ record RuleResource(Connection manager) implements Resource {
             "For vm-host: where the VMs run.",
             text("name", "Its name or id.").required().at("/host"),
             number("priority", "Higher is preferred.").orElse(0).at("/priority"));
+    private static final Block SITE = Block.many(
+            "site",
+            "For vm-host, in place of host: the sites at which the VMs run.",
+            text("name", "As its hosts name it.").required().at("/site"),
+            number("priority", "Higher is preferred.").orElse(0).at("/priority"));
+
     private static final Block SCHEMA = Block.of(
                     "holdfast_rule",
                     "Where virtual machines run, or after which others one starts.",
@@ -39,10 +46,11 @@ record RuleResource(Connection manager) implements Resource {
                     flag("strict", "A VM waits rather than break it.")
                             .orElse(true)
                             .at("/strict"),
+                    flag("by_site", "For apart: at different sites.").orElse(false),
                     set("vms", "Names or ids. For depends-on: those that start first.")
                             .required(),
                     text("vm", "For depends-on: the VM that waits."))
-            .with(HOST);
+            .with(HOST, SITE);
 
     @Override
     public Block schema() {
@@ -59,9 +67,18 @@ record RuleResource(Connection manager) implements Resource {
         if (!Values.unknown(written.path("vm")) && depends == Values.absent(written.path("vm"))) {
             throw new Refusal("Wrong rule", "A rule has vm if its kind is depends-on, and only then.");
         }
+        long places = Stream.of("host", "site")
+                .filter(block -> !written.path(block).isEmpty())
+                .count();
         if (written.path("host").isArray()
-                && kind.equals(Api.Rule.KIND_VM_HOST) == written.path("host").isEmpty()) {
-            throw new Refusal("Wrong rule", "A rule has blocks host if its kind is vm-host, and only then.");
+                && !Values.unknown(written.path("site"))
+                && places != (kind.equals(Api.Rule.KIND_VM_HOST) ? 1 : 0)) {
+            throw new Refusal(
+                    "Wrong rule",
+                    "A rule has either blocks host or blocks site if its kind is vm-host, and only then.");
+        }
+        if (written.path("by_site").equals(BooleanNode.TRUE) && !kind.equals(Api.Rule.KIND_APART)) {
+            throw new Refusal("Wrong rule", "Only a rule of the kind apart has by_site.");
         }
         if (depends && written.path("strict").equals(BooleanNode.FALSE)) {
             throw new Refusal("Wrong rule", "A rule of the kind depends-on always holds. Take strict out.");
@@ -95,6 +112,11 @@ record RuleResource(Connection manager) implements Resource {
         }
         Values.blocks(planned, "host")
                 .forEach(host -> request.withArrayProperty("hosts").add(HOST.request(host)));
+        Values.blocks(planned, "site")
+                .forEach(site -> request.withArrayProperty("sites").add(SITE.request(site)));
+        if (planned.path("by_site").asBoolean()) {
+            request.put("bySite", true);
+        }
         manager.send("PUT", path(planned), request);
     }
 
@@ -120,7 +142,16 @@ record RuleResource(Connection manager) implements Resource {
         List<String> hosts = Values.blocks(known, "host").stream()
                 .map(host -> Values.text(host, "name"))
                 .toList();
+        state.put("by_site", rule.bySite());
+        ArrayNode sites = state.putArray("site");
+        rule.sites()
+                .forEach(site -> sites.addObject()
+                        .put("name", site.site())
+                        .put("priority", site.priority().orElse(0)));
         ArrayNode blocks = state.putArray("host");
+        if (!sites.isEmpty()) {
+            return state;
+        }
         rule.hosts()
                 .forEach(host -> blocks.addObject()
                         .put("name", spelled(hosts, host.host()))
@@ -175,7 +206,7 @@ record RuleResource(Connection manager) implements Resource {
                 continue;
             }
             String path = rules + ApiClient.path(rule.name());
-            boolean ofPairs = !rule.vm().exists() && rule.hosts().isEmpty();
+            boolean ofPairs = !rule.vm().exists() && !rule.kind().equals(Api.Rule.KIND_VM_HOST);
             if (waits || others.size() < (ofPairs ? 2 : 1)) {
                 manager.delete(path);
                 released.add(new Released(path, rule, "The rule " + rule.name() + " has gone with " + vm.name() + "."));
@@ -191,7 +222,10 @@ record RuleResource(Connection manager) implements Resource {
         if (rule.vm().exists()) {
             return next.vm(rule.vm().id()).dependsOn(members);
         }
-        next.strict(rule.strict()).vms(members);
+        next.strict(rule.strict()).vms(members).bySite(rule.bySite() ? true : null);
+        if (!rule.sites().isEmpty()) {
+            return next.sites(rule.sites());
+        }
         return rule.hosts().isEmpty()
                 ? next
                 : next.hosts(rule.hosts().stream()

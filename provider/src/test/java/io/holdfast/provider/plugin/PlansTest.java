@@ -160,6 +160,13 @@ class PlansTest {
         refused(DISKS.replace("}]", "}, {'label': 'more', 'datastore': 'store'}]"), "needs size_gib, image or volume");
         assertThatThrownBy(() -> plan("rule", "", "'kind': 'vm-host', 'vms': ['a'], 'host': []"))
                 .hasMessageContaining("blocks host");
+        assertThatThrownBy(() -> plan(
+                        "rule",
+                        "",
+                        "'kind': 'vm-host', 'vms': ['a'], 'host': [{'name': 'h'}], 'site': [{'name': 's'}]"))
+                .hasMessageContaining("either");
+        assertThatThrownBy(() -> plan("rule", "", "'kind': 'together', 'vms': ['a'], 'by_site': true"))
+                .hasMessageContaining("by_site");
         assertThatThrownBy(() -> plan("volume", "", "'datastore': 'store', 'image': true"))
                 .hasMessageContaining("needs a content");
     }

@@ -2,6 +2,7 @@ package io.holdfast.simulator.invariant;
 
 import io.holdfast.core.Change;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.VmId;
@@ -10,6 +11,7 @@ import io.holdfast.simulator.world.Invariant;
 import io.holdfast.simulator.world.World;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Section 8, 7: must-rules hold in every new placement, against all placements of the same transaction and before. */
@@ -35,7 +37,9 @@ public final class RulesHold implements Invariant {
             }
         }
         for (Rule rule : stored.rules().values()) {
-            String broken = broken(rule, put.placement(), where);
+            String broken = breaksSites(stored, rule, put.placement(), where)
+                    ? "at a wrong site"
+                    : broken(rule, put.placement(), where);
             if (broken != null) {
                 throw violated(put.placement().vm() + " is placed on "
                         + put.placement().host() + " against rule " + rule.id() + ": " + broken);
@@ -50,6 +54,28 @@ public final class RulesHold implements Invariant {
         } else {
             where.remove(placement.vm());
         }
+    }
+
+    /** By the hosts' own sites, and not by the lists that the core keeps in the rule. */
+    private static boolean breaksSites(
+            StoredState stored, Rule rule, Placement placement, TreeMap<VmId, List<HostId>> where) {
+        Function<HostId, String> siteOf = id -> stored.hosts().get(id) instanceof Host host ? host.site() : "";
+        String site = siteOf.apply(placement.host());
+        if (!rule.vms().contains(placement.vm())) {
+            return false;
+        }
+        if (rule instanceof Rule.VmHost on && on.strict() && !on.sites().isEmpty()) {
+            return on.sites().stream().noneMatch(each -> each.site().equals(site));
+        }
+        return rule instanceof Rule.Apart apart
+                && apart.strict()
+                && apart.bySite()
+                && !site.isEmpty()
+                && apart.vms().stream()
+                        .filter(vm -> !vm.equals(placement.vm()))
+                        .flatMap(vm -> where.getOrDefault(vm, List.of()).stream())
+                        .map(siteOf)
+                        .anyMatch(site::equals);
     }
 
     private static @Nullable String broken(Rule rule, Placement placement, TreeMap<VmId, List<HostId>> where) {

@@ -3,7 +3,10 @@ package io.holdfast.simulator.world;
 import io.holdfast.core.Change;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.leadership.LeadershipRow;
+import io.holdfast.core.stretch.FollowStorage;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The replicated database of the two managers and the arbiter: a node answers only while it is with a majority that
@@ -31,6 +34,9 @@ public final class SimDatabase {
     private LeadershipRow row = LeadershipRow.NOBODY;
     /** The leadership row as each data node holds it, which may be an old one. */
     private final LeadershipRow[] copies = {LeadershipRow.NOBODY, LeadershipRow.NOBODY};
+
+    /** What standbys of a stretched cluster have told the leader. */
+    final Map<String, FollowStorage.Offer> offers = new TreeMap<>();
 
     private boolean arbiterUp = true;
     private final boolean[] current = {true, true};

@@ -13,6 +13,9 @@ import io.holdfast.core.leadership.Leadership;
 import io.holdfast.core.leadership.LeadershipAction;
 import io.holdfast.core.leadership.LeadershipEvent;
 import io.holdfast.core.leadership.LeadershipTerms;
+import io.holdfast.core.stretch.FollowStorage;
+import io.holdfast.core.stretch.HostSites;
+import io.holdfast.core.stretch.StorageSight;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,7 @@ public final class SimManager extends Actor {
     private Clock clock;
     private State state;
     private Leadership leadership;
+    private FollowStorage following = FollowStorage.BEGIN;
     private int starts;
     private boolean machineUp;
     private final Runnable tick = this::tick;
@@ -124,6 +128,28 @@ public final class SimManager extends Actor {
             world.link(host, this).dial();
         }
         tick();
+        if (HostSites.of(state.hosts().values()).size() > 1) {
+            following = FollowStorage.BEGIN;
+            followStorage();
+        }
+    }
+
+    private void followStorage() {
+        if (world.database.serves(index) && leads()) {
+            FollowStorage.Outcome outcome =
+                    following.step(localNow(), StorageSight.of(List.of(state)), world.database.offers);
+            following = outcome.next();
+            if (outcome.handOver()) {
+                lead(new LeadershipEvent.StepDown(localNow()));
+            }
+        } else if (world.database.serves(index)) {
+            following = following.idle();
+            StorageSight sight = StorageSight.of(List.of(state.reload(world.database.stored())));
+            if (sight.worthAnOffer()) {
+                world.database.offers.put(who(), new FollowStorage.Offer(sight.served(), localNow()));
+            }
+        }
+        after(FollowStorage.EVERY_MILLIS * MILLI, this::followStorage);
     }
 
     public void kill() {

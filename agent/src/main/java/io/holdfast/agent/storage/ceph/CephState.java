@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.holdfast.protocol.agent.CephOsd;
 import io.holdfast.protocol.agent.CephStatus;
+import io.holdfast.protocol.agent.CephStretch;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +29,14 @@ public final class CephState {
         JsonObject status = rados.ask("status").getAsJsonObject();
         JsonObject health = status.getAsJsonObject("health");
         JsonObject groups = status.getAsJsonObject("pgmap");
-        JsonObject pool = pool(rados);
+        // From one map, because Ceph changes min_size together with the stretch mode.
+        JsonObject map = rados.ask("osd dump").getAsJsonObject();
+        JsonObject pool = find(map.get("pools"), "pool_name", rados.pool());
+        List<JsonObject> steps = objects(find(
+                        rados.ask("osd crush rule dump"),
+                        "rule_id",
+                        pool.get("crush_rule").getAsString())
+                .get("steps"));
         CephStatus.Builder result = CephStatus.newBuilder()
                 .setFsid(rados.fsid())
                 .setHealth(health.get("status").getAsString())
@@ -37,7 +45,8 @@ public final class CephState {
                                 ? pool.get("size").getAsInt()
                                 : 0)
                 .setMinReplicas(pool.get("min_size").getAsInt())
-                .setFailureDomain(failureDomain(rados, pool))
+                .setFailureDomain(failureDomain(steps))
+                .setStretch(stretch(map, steps))
                 .setPauseMillis(pauseMillis(rados))
                 .addAllOsds(osds(rados))
                 .setRedundancyReduced(
@@ -53,7 +62,7 @@ public final class CephState {
         }
         try {
             Map<String, Set<String>> users = HostAddresses.users(rados, hostIds);
-            result.addAllStorageHostIds(storageHosts(rados, users));
+            result.addAllStorageHostIds(storageHosts(rados, map, users));
             users.forEach((address, hosts) -> {
                 if (hosts.size() > 1) {
                     result.addSharedAddresses(address);
@@ -80,18 +89,40 @@ public final class CephState {
     }
 
     /** The last step that picks several things decides what keeps two replicas apart. */
-    private static String failureDomain(Rados rados, JsonObject pool) throws IOException {
+    private static String failureDomain(List<JsonObject> steps) {
         String domain = "osd";
-        for (JsonObject step : objects(find(
-                        rados.ask("osd crush rule dump"),
-                        "rule_id",
-                        pool.get("crush_rule").getAsString())
-                .get("steps"))) {
+        for (JsonObject step : steps) {
             if (step.has("type") && step.get("num").getAsInt() != 1) {
                 domain = step.get("type").getAsString();
             }
         }
         return domain;
+    }
+
+    /** A rule either takes each site by its name, or chooses among the sites first. */
+    static CephStretch stretch(JsonObject map, List<JsonObject> steps) {
+        if (!(map.get("stretch_mode") instanceof JsonObject mode)
+                || !mode.get("stretch_mode_enabled").getAsBoolean()) {
+            return CephStretch.getDefaultInstance();
+        }
+        List<Integer> taken = steps.stream()
+                .filter(step -> step.has("item"))
+                .map(step -> step.get("item").getAsInt())
+                .toList();
+        List<Integer> chosen = steps.stream()
+                .filter(step -> step.has("type"))
+                .map(step -> step.get("num").getAsInt())
+                .filter(count -> count != 1)
+                .toList();
+        boolean divides = chosen.size() == 2
+                && (taken.size() > 1
+                        ? Set.copyOf(taken).size() == 2 && chosen.getFirst().equals(chosen.getLast())
+                        : Set.of(0, 2).contains(chosen.getFirst()));
+        return CephStretch.newBuilder()
+                .setEnabled(true)
+                .setReplicasPerSite(divides ? Math.max(0, chosen.getLast()) : 0)
+                .setSiteLost(number(mode, "degraded_stretch_mode") > 0 || number(mode, "recovering_stretch_mode") > 0)
+                .build();
     }
 
     /** An estimate that covers each pause in the table of docs/decisions/ceph.md. */
@@ -124,12 +155,13 @@ public final class CephState {
     }
 
     /** The hosts that reach Ceph from the address of a running OSD or monitor. */
-    private static Set<String> storageHosts(Rados rados, Map<String, Set<String>> users) throws IOException {
+    private static Set<String> storageHosts(Rados rados, JsonObject map, Map<String, Set<String>> users)
+            throws IOException {
         Set<String> hosts = new TreeSet<>();
         for (String monitor : monitors(rados)) {
             hosts.addAll(users.getOrDefault(monitor, Set.of()));
         }
-        for (JsonObject osd : objects(rados.ask("osd dump").getAsJsonObject().get("osds"))) {
+        for (JsonObject osd : objects(map.get("osds"))) {
             if (osd.get("up").getAsInt() == 1) {
                 hosts.addAll(users.getOrDefault(
                         Rados.addressOf(osd.get("public_addr").getAsString()), Set.of()));

@@ -14,11 +14,15 @@ final class RadosLeaseArea implements LeaseArea {
     /** Sixteen slots. An OSD carries out the writes to one object one after another. */
     private static final int OBJECT_BYTES = 1 << 16;
 
+    /** An idle client hears of no new OSD map. Its next request, as for a failover, would wait for a dead OSD. */
+    private static final long IDLE_NANOS = 10_000_000_000L;
+
     private final CephPool pool;
     private final String hostId;
     private final int timeoutSeconds;
     private @Nullable Rados rados;
     private boolean addressRecorded;
+    private long usedNanos = System.nanoTime();
 
     RadosLeaseArea(CephPool pool, String hostId, int timeoutSeconds) {
         this.pool = pool;
@@ -28,6 +32,9 @@ final class RadosLeaseArea implements LeaseArea {
 
     @Override
     public synchronized byte[] read(long offset, int length) throws IOException {
+        if (System.nanoTime() - usedNanos > IDLE_NANOS) {
+            close();
+        }
         ByteBuffer bytes = ByteBuffer.allocate(length);
         try {
             while (bytes.hasRemaining()) {
@@ -35,6 +42,7 @@ final class RadosLeaseArea implements LeaseArea {
                 int within = (int) (at % OBJECT_BYTES);
                 bytes.put(connected().read(object(at), within, Math.min(bytes.remaining(), OBJECT_BYTES - within)));
             }
+            usedNanos = System.nanoTime();
             return bytes.array();
         } catch (IOException e) {
             close();
@@ -54,6 +62,7 @@ final class RadosLeaseArea implements LeaseArea {
                 addressRecorded = true;
             }
             connected().write(object(offset), offset % OBJECT_BYTES, data);
+            usedNanos = System.nanoTime();
         } catch (IOException e) {
             close();
             throw e;

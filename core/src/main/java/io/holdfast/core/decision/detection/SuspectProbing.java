@@ -28,7 +28,9 @@ import io.holdfast.core.patience.BmcSign;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -161,15 +163,27 @@ public final class SuspectProbing {
 
     /**
      * The next reporting hosts after this one in the order of ids, around the end: another set for each host, the same
-     * each time.
+     * each time. In a stretched cluster each site that reports has one among them: the link may be what has failed.
      */
     private static List<HostId> probers(StepDraft turn, HostId host) {
+        List<HostId> probers = new ArrayList<>(peers(turn, host).limit(PROBERS).toList());
+        if (!turn.host(host).site().isEmpty()) {
+            Set<String> asked = new HashSet<>();
+            probers.forEach(peer -> asked.add(turn.host(peer).site()));
+            for (HostId peer : peers(turn, host).toList()) {
+                if (asked.add(turn.host(peer).site())) {
+                    probers.add(peer);
+                }
+            }
+        }
+        return probers;
+    }
+
+    private static Stream<HostId> peers(StepDraft turn, HostId host) {
         return Stream.of(turn.health.tailMap(host, false), turn.health.headMap(host, false))
                 .flatMap(part -> part.values().stream())
                 .filter(HostHealth::reporting)
-                .map(HostHealth::host)
-                .limit(PROBERS)
-                .toList();
+                .map(HostHealth::host);
     }
 
     /** A peer has answered. */

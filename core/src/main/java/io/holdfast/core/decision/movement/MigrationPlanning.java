@@ -356,6 +356,12 @@ public final class MigrationPlanning {
         if (cold) {
             result.addAll(HostCapacity.tooOld(turn, vm));
         }
+        if (move.why() == Move.Why.FAILBACK) {
+            List<HostId> better = withMates(turn, vm.id()).stream()
+                    .flatMap(each -> SiteFailback.hosts(turn, each, targets).stream())
+                    .toList();
+            result.addAll(turn.hosts().minusAll(better).keySet());
+        }
         if (move.why() == Move.Why.DEGRADED) {
             result.addAll(RestartPlanning.degradedFor(turn, vm));
             turn.hosts().values().stream()

@@ -19,6 +19,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.policy.Action;
 import io.holdfast.core.settings.DegradedAction;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Which VMs that run are to be moved, and why; the most pressing reason counts. */
 final class MigrationReasons {
     /** A host that came back is stable after this, and those that prefer it go back. */
-    private static final long STABLE_NANOS = 60_000_000_000L;
+    static final long STABLE_NANOS = 60_000_000_000L;
 
     /**
      * Trouble of the storage itself is seen by one host a little earlier than by the others: within this time it shows
@@ -62,6 +63,7 @@ final class MigrationReasons {
         wants.failingHardware();
         wants.returns();
         wants.failbacks();
+        wants.siteFailbacks();
         return wants.result;
     }
 
@@ -191,12 +193,12 @@ final class MigrationReasons {
         for (VmId id : rule.vms()) {
             HostId host = steadyOn(id);
             if (host != null) {
-                count.merge(host, 1, Integer::sum);
+                count.merge(rule.near(host).getFirst(), 1, Integer::sum);
             }
         }
         for (VmId id : rule.vms()) {
             HostId host = steadyOn(id);
-            if (host != null && count.getOrDefault(host, 0) > 1) {
+            if (host != null && count.getOrDefault(rule.near(host).getFirst(), 0) > 1) {
                 want(id, Move.Why.RULES, null);
             }
         }
@@ -275,7 +277,7 @@ final class MigrationReasons {
             Host host = turn.hosts().get(entry.getKey());
             if (host != null && turn.nanos() - entry.getValue() >= STABLE_NANOS && HostCapacity.welcomes(turn, host)) {
                 for (Rule rule : turn.rules().values()) {
-                    if (rule instanceof Rule.VmHost vmHost) {
+                    if (rule instanceof Rule.VmHost vmHost && vmHost.sites().isEmpty()) {
                         vmHost.vms().forEach(id -> failback(id, host.id()));
                     }
                 }
@@ -291,9 +293,33 @@ final class MigrationReasons {
                 && at != null
                 && rank(id, to) > rank(id, at)
                 && targets.whyNever(Objects.requireNonNull(vm), to) == null
+                && !SiteFailback.waitsForStorage(turn, vm, at, to)
+                && !SiteFailback.meetsRival(turn, id, at, to)
                 && new Mtus(turn.health, turn.placements()).drop(vm, to) == null) {
             want(id, Move.Why.FAILBACK, to);
         }
+    }
+
+    /** The plan chooses the host, so that the VMs spread over their site. */
+    private void siteFailbacks() {
+        for (Rule rule :
+                turn.cameBack.isEmpty() ? List.<Rule>of() : turn.rules().values()) {
+            boolean apart = rule instanceof Rule.Apart its && its.bySite();
+            if (apart || (rule instanceof Rule.VmHost on && !on.sites().isEmpty())) {
+                for (VmId id : rule.vms()) {
+                    if (steadyOn(id) != null
+                            && !rivalLeaves(id)
+                            && !SiteFailback.hosts(turn, turn.vm(id), targets).isEmpty()) {
+                        want(id, Move.Why.FAILBACK, null);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Two that left together would meet again at the other site. */
+    private boolean rivalLeaves(VmId id) {
+        return SiteFailback.rivals(turn, id).stream().anyMatch(result::containsKey);
     }
 
     private int rank(VmId id, HostId host) {

@@ -48,7 +48,7 @@ public final class VmGroups {
                 for (VmId other : apart.vms()) {
                     Placement placement = turn.placements().get(other);
                     if (!other.equals(vm) && placement != null && placement.migrating()) {
-                        result.add(placement.servingHost());
+                        result.addAll(apart.near(placement.servingHost()));
                     }
                 }
             }
@@ -66,7 +66,8 @@ public final class VmGroups {
                     && apart.strict()
                     && apart.vms().contains(vm)) {
                 for (VmId other : apart.vms()) {
-                    boolean there = turn.guestsOn(host).contains(other) || plannedOn(turn, other, host);
+                    boolean there = apart.near(host).stream()
+                            .anyMatch(near -> turn.guestsOn(near).contains(other) || plannedOn(turn, other, near));
                     if (!other.equals(vm) && there) {
                         return Objects.requireNonNull(rule);
                     }

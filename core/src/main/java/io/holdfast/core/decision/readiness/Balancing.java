@@ -178,8 +178,10 @@ public final class Balancing {
         if (vm.replica() != null) {
             excluded.addAll(HomeGuard.unaware(turn));
         }
+        String site = turn.host(turn.placement(vm.id()).servingHost()).site();
         for (Host host : turn.hosts().values()) {
             if (!HostCapacity.welcomes(turn, host)
+                    || !host.site().equals(site)
                     || turn.health(host.id()).degradedFor(vm)
                     || mtus.drop(vm, host.id()) != null
                     || moves.stream().anyMatch(move -> touched(move, host))) {

@@ -52,6 +52,7 @@ final class ClusterChecks {
                     Finding.ARBITER_MISSING,
                     Finding.ARBITER_UNKNOWN));
         }
+        result.addAll(SiteCheck.of(turn, facts.votes()));
         result.add(backup(turn.wall(), facts.backupWallMillis()));
         result.add(disk(null, facts.disk()));
         result.add(certificate(facts.certificateDays()));

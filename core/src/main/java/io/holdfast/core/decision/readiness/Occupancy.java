@@ -18,6 +18,7 @@ import io.holdfast.core.placement.PlanProblem;
 import io.holdfast.core.placement.PlanVm;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.settings.PlacementScore;
+import io.holdfast.core.stretch.HostSites;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ import java.util.TreeMap;
  * @param avoided wishes for {@link RestartPlanning#planAvoiding}
  * @param writable the datastores for which each VM needs a proof
  * @param racks the rack of each host that takes or has VMs
+ * @param sites the hosts of each site
  * @param anchors VMs that HA leaves on a silent host, and to which a strict rule ties one that it should restart
  * @param unplaced VMs that are to run, and have no place even now
  */
@@ -45,6 +47,7 @@ public record Occupancy(
         List<Map<VmId, List<HostId>>> avoided,
         Map<VmId, List<DatastoreId>> writable,
         SortedMap<HostId, String> racks,
+        SortedMap<String, List<HostId>> sites,
         SortedMap<VmId, Waiting> unplaced,
         List<VmId> anchors,
         ClusterSettings settings) {
@@ -87,6 +90,7 @@ public record Occupancy(
                 RestartPlanning.hostsToAvoid(turn, vms),
                 writable,
                 racks,
+                HostSites.of(turn.hosts().values()),
                 starts.refused(),
                 anchors(turn, homes.keySet(), writable.keySet()),
                 turn.settings());
@@ -130,6 +134,7 @@ public record Occupancy(
                 avoided,
                 writable,
                 all,
+                sites,
                 unplaced,
                 anchors,
                 settings);

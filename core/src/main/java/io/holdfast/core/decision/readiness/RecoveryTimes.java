@@ -20,6 +20,7 @@ import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.readiness.Outlook;
 import io.holdfast.core.readiness.Prediction;
 import io.holdfast.core.readiness.Topic;
+import io.holdfast.core.stretch.HostSites;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Sentence;
@@ -41,7 +42,7 @@ public final class RecoveryTimes {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long UNMEASURED = NEVER - 1;
 
-    private record Loss(String words, List<HostId> hosts) {}
+    private record Loss(String words, List<HostId> hosts, String site) {}
 
     /** @param vm the one that decides */
     private record Time(long millis, VmId vm, Loss loss) {}
@@ -155,13 +156,17 @@ public final class RecoveryTimes {
         for (Service.Member member : service.members()) {
             if (state.guestPlacement(member.vm()) instanceof Placement placement && placement.live()) {
                 Host host = turn.host(placement.servingHost());
-                losses.add(new Loss(Phrase.LOSS_OF_HOST.asArgument(host.name()), List.of(host.id())));
+                losses.add(new Loss(Phrase.LOSS_OF_HOST.asArgument(host.name()), List.of(host.id()), ""));
                 List<HostId> rack = state.hosts().values().stream()
                         .filter(other -> !host.rack().isEmpty() && other.rack().equals(host.rack()))
                         .map(Host::id)
                         .toList();
                 if (rack.size() > 1) {
-                    losses.add(new Loss(Phrase.LOSS_OF_RACK.asArgument(host.rack()), rack));
+                    losses.add(new Loss(Phrase.LOSS_OF_RACK.asArgument(host.rack()), rack, ""));
+                }
+                if (turn.settings().reserve().site()
+                        && HostSites.of(state.hosts().values()).get(host.site()) instanceof List<HostId> site) {
+                    losses.add(new Loss(Phrase.LOSS_OF_SITE.asArgument(host.site()), site, host.site()));
                 }
             }
         }
@@ -172,7 +177,8 @@ public final class RecoveryTimes {
         return played.computeIfAbsent(
                 loss,
                 _ -> new WhatIf(state, now, facts)
-                        .play(new Outage(loss.hosts(), Outage.Plane.POWER, "", false, false)));
+                        .play(new Outage(
+                                loss.hosts(), Outage.Plane.POWER, List.of(), false, false, false, loss.site())));
     }
 
     private Time time(Service service, Loss loss) {

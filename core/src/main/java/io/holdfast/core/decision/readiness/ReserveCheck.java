@@ -123,6 +123,10 @@ public final class ReserveCheck {
         if (turn.settings().reserve().rack() && !rackless.isEmpty()) {
             return line(Mark.UNKNOWN, Finding.RESERVE_RACK_UNKNOWN, names(rackless.stream()));
         }
+        List<String> siteless = SiteCheck.hostsWithoutSite(turn);
+        if (turn.settings().reserve().site() && !siteless.isEmpty()) {
+            return line(Mark.UNKNOWN, Finding.HOST_SITE_UNKNOWN, names(siteless.stream()));
+        }
         // Room alone brings no VM back: that takes a proof and a manager, too.
         List<String> exposed = occupancy.cluster().vms().stream()
                 .map(PlanVm::id)
@@ -152,6 +156,15 @@ public final class ReserveCheck {
 
     private static String goal(StepDraft turn) {
         ReservePolicy policy = turn.settings().reserve();
+        if (!policy.site()) {
+            return goalBelowSite(policy);
+        }
+        return policy.hosts() == 0 && !policy.rack()
+                ? Phrase.RESERVE_SITE.asArgument()
+                : Phrase.RESERVE_OR_SITE.asArgument(goalBelowSite(policy));
+    }
+
+    private static String goalBelowSite(ReservePolicy policy) {
         String hosts = policy.hosts() == 1
                 ? Phrase.RESERVE_ONE_HOST.asArgument()
                 : Phrase.RESERVE_HOSTS.asArgument(Integer.toString(policy.hosts()));
@@ -196,7 +209,7 @@ public final class ReserveCheck {
         };
     }
 
-    private static String names(Stream<String> names) {
+    static String names(Stream<String> names) {
         List<String> all = names.sorted().toList();
         return all.size() <= MOST_NAMES
                 ? String.join(", ", all)

@@ -70,7 +70,9 @@ public final class ReserveProof {
                         .sum()))
                 .toList();
         ReservePolicy policy = occupancy.settings().reserve();
-        boolean complete = !policy.rack() || checkRacks();
+        boolean complete =
+                (!policy.site() || occupancy.sites().values().stream().allMatch(this::check))
+                        && (!policy.rack() || checkRacks());
         for (int size = 1; complete && size <= policy.hosts(); size++) {
             complete = checkCombinations(new ArrayList<>(), hosts, size);
         }

@@ -106,9 +106,9 @@ final class ReserveRemedies {
     private void relaxRule(List<Reserve.Remedy> found) {
         for (Rule rule : cluster.rules()) {
             Rule soft = switch (rule) {
-                case Rule.Apart apart -> new Rule.Apart(apart.id(), false, apart.vms());
+                case Rule.Apart apart -> new Rule.Apart(apart.id(), false, apart.vms(), apart.bySite(), apart.sites());
                 case Rule.Together together -> new Rule.Together(together.id(), false, together.vms());
-                case Rule.VmHost on -> new Rule.VmHost(on.id(), false, on.vms(), on.hosts());
+                case Rule.VmHost on -> new Rule.VmHost(on.id(), false, on.vms(), on.hosts(), on.sites());
                 case Rule.DependsOn after -> after;
             };
             if (!soft.equals(rule)
@@ -150,6 +150,9 @@ final class ReserveRemedies {
     }
 
     private void addHosts(List<Reserve.Remedy> found) {
+        if (occupancy.sites().size() > 1) {
+            return; // A host on paper stands at no site, so it would outlive the loss of each.
+        }
         PlanHost like = cluster.hosts().stream()
                 .max(Comparator.comparingDouble(PlanHost::memoryCapacity))
                 .orElse(null);

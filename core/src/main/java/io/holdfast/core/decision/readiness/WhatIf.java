@@ -104,9 +104,16 @@ public final class WhatIf {
         if (outage.any()) {
             zero += millis;
             cluster.suffer(outage);
-            if (outage.leader() || (outage.silences() && outage.hosts().stream().anyMatch(facts.nodes()::contains))) {
+            String site = outage.silences() ? outage.site() : "";
+            boolean voteLost = !site.isEmpty() && !facts.votes().at(site).isEmpty();
+            boolean leaderLost = facts.votes().leaderAt(site);
+            if (facts.votes().needs(site) || (voteLost && !leaderLost && outage.leader())) {
+                loseLeader(false);
+            } else if (outage.leader()
+                    || leaderLost
+                    || (outage.silences() && outage.hosts().stream().anyMatch(facts.nodes()::contains))) {
                 loseLeader(!outage.standby());
-            } else if (outage.standby()) {
+            } else if (outage.standby() || voteLost) {
                 loseStandby();
             }
             ClusterSettings settings = state.cluster().settings();

@@ -33,6 +33,9 @@ public final class Patience {
     /** A host that shows life gets so many times the patience. That outlasts the old spanning tree. */
     private static final int FOR_THE_LIVING = 4;
 
+    /** When the link between two sites is mended, the hosts behind it report within this time of their storage. */
+    private static final long LINK_NANOS = 5000 * MILLI;
+
     private final StepDraft turn;
     private final HostHealth health;
     private final Suspicion suspicion;
@@ -95,7 +98,8 @@ public final class Patience {
 
     /** For a plane that has been away since this instant, on a host that still reports. 0: it never worked. */
     public static boolean over(StepDraft turn, long sinceNanos, long waitMillis) {
-        return turn.nanos() - sinceNanos >= MILLI * waitMillis && settled(turn, sinceNanos, sinceNanos);
+        return turn.nanos() - sinceNanos >= MILLI * waitMillis
+                && settled(turn, comebacks(turn, sinceNanos, sinceNanos));
     }
 
     /** For a guest of this host that has lost its lease. */
@@ -166,8 +170,30 @@ public final class Patience {
         return companyNanos == 0 && comebacks(turn, silentNanos, silentNanos).noneMatch(Comeback::unheard);
     }
 
+    /**
+     * A mirrored storage pauses for the other site when it loses one. The end of that pause is no switch that comes
+     * back port by port, so it holds up the failover of a whole site only briefly.
+     */
     private boolean settled(long sinceNanos) {
-        return settled(turn, health.wholeNanos(), sinceNanos);
+        Stream<Comeback> backs = comebacks(turn, health.wholeNanos(), sinceNanos);
+        return settled(
+                turn,
+                siteIsSilent()
+                        ? backs.filter(back -> !pausedWithIt(back) || turn.nanos() - back.backNanos() < LINK_NANOS)
+                        : backs);
+    }
+
+    /** A lease that was lost meanwhile no longer tells when its pause began. */
+    private boolean pausedWithIt(Comeback back) {
+        return !back.unheard() && (back.leftNanos() == 0 || Math.abs(back.leftNanos() - silentNanos) <= together(turn));
+    }
+
+    private boolean siteIsSilent() {
+        String site = turn.host(health.host()).site();
+        return !site.isEmpty()
+                && turn.hosts().values().stream()
+                        .noneMatch(host -> host.site().equals(site)
+                                && turn.health(host.id()).reporting());
     }
 
     /**
@@ -175,12 +201,9 @@ public final class Patience {
      * failed much later has another cause, and does not count: so neither a flapping host nor the noise of a large
      * cluster holds a failover up.
      */
-    private static boolean settled(StepDraft turn, long firstNanos, long lastNanos) {
+    private static boolean settled(StepDraft turn, Stream<Comeback> comebacks) {
         long wait = Math.max(MILLI * turn.settings().storageWaitMillis(), together(turn));
-        long[] backs = comebacks(turn, firstNanos, lastNanos)
-                .mapToLong(Comeback::backNanos)
-                .sorted()
-                .toArray();
+        long[] backs = comebacks.mapToLong(Comeback::backNanos).sorted().toArray();
         long restless = turn.nanos() + 1;
         for (int at = backs.length - 1; at >= 0 && restless - backs[at] <= wait; at--) {
             restless = backs[at];

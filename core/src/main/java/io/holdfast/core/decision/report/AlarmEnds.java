@@ -74,7 +74,8 @@ public final class AlarmEnds {
             case ALARM_NO_NETWORK_LIMIT -> !MissingTuning.lacksNetworkLimit(turn, new VmId(alarm.subject()));
             case ALARM_NFS_UNSAFE -> leaseIs(turn, alarm, UnsafeMounts::safe);
             case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));
-            case ALARM_DATASTORE_COPIES -> !turn.datastores().containsKey(new DatastoreId(alarm.subject()));
+            case ALARM_DATASTORE_COPIES, ALARM_CEPH_SITE ->
+                !turn.datastores().containsKey(new DatastoreId(alarm.subject()));
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));
             case ALARM_VM_LEFT_OUT -> leftOutEnded(turn, alarm);
             case ALARM_REPLICA_UNSETTLED -> !Settling.hasFailed(turn, new VmId(alarm.subject()));

@@ -36,6 +36,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.stretch.HostSites;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
@@ -65,6 +66,7 @@ final class HostRequests {
             turn.put(turn.cluster().withNextLeaseSlot(slot + 1));
             turn.put(host.withLeaseSlot(slot).withQualification(Qualification.NONE));
             turn.put(HostHealth.unknown(host.id(), turn.nanos()));
+            followSites(turn);
         }
         return rejected;
     }
@@ -96,11 +98,14 @@ final class HostRequests {
                 .withLeaseSlot(before.leaseSlot())
                 .withQualification(before.qualification());
         Rejected rejected = Rejected.first(
-                Validation.host(turn, host), InUse.host(turn, before, changed, turn.liveOn(before.id())));
+                Validation.host(turn, host),
+                InUse.host(turn, before, changed, turn.liveOn(before.id())),
+                host.site().equals(before.site()) ? null : RuleValidation.atOtherSite(turn, changed));
         if (rejected != null) {
             return rejected;
         }
         turn.put(changed);
+        followSites(turn);
         if (!Objects.equals(host.bmc(), before.bmc())) {
             trustBmcAgain(turn, host.id());
         }
@@ -122,6 +127,7 @@ final class HostRequests {
         }
         for (Rule rule : turn.rules().values()) {
             if (rule instanceof Rule.VmHost vmHost
+                    && vmHost.sites().isEmpty()
                     && vmHost.hosts().stream().anyMatch(entry -> entry.host().equals(id))) {
                 return reject(
                         Rejected.Code.CONFLICT,
@@ -140,6 +146,7 @@ final class HostRequests {
         turn.suspects = turn.suspects.minus(id);
         turn.removeWork(id);
         turn.change(new Change.RemoveHost(id));
+        followSites(turn);
         for (Alarm alarm : turn.alarms().values()) {
             if (alarm.subject().equals(id.value()) || alarm.subject().startsWith(id.value() + "/")) {
                 turn.clear(alarm.message(), alarm.subject());
@@ -147,6 +154,15 @@ final class HostRequests {
         }
         Emulation.review(turn);
         return null;
+    }
+
+    private static void followSites(StepDraft turn) {
+        for (Rule rule : turn.rules().values()) {
+            Rule resolved = HostSites.resolve(rule, turn.hosts().values());
+            if (!resolved.equals(rule)) {
+                turn.put(resolved);
+            }
+        }
     }
 
     static @Nullable Rejected setBmc(StepDraft turn, Request.SetBmc set) {

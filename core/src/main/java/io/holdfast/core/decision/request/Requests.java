@@ -25,6 +25,7 @@ import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.snapshots.MemoryHolds;
+import io.holdfast.core.stretch.HostSites;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
@@ -146,7 +147,8 @@ public final class Requests {
             case Request.ReleaseVm release -> FenceRequests.release(turn, release.vm());
             case Request.PutService put -> ServiceRequests.put(turn, put.service());
             case Request.RemoveService remove -> ServiceRequests.remove(turn, remove.name());
-            case Request.PutRule put -> putRule(turn, put.rule());
+            case Request.PutRule put ->
+                putRule(turn, HostSites.resolve(put.rule(), turn.hosts().values()));
             case Request.RemoveRule remove -> removeRule(turn, remove.rule());
             case Request.ConfirmIsolation confirm -> HostRequests.confirmIsolation(turn, actor, confirm);
             case Request.ReleaseBrake ignored -> releaseBrake(turn, actor);

@@ -4,15 +4,18 @@ import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.RuleConflicts;
+import io.holdfast.core.stretch.HostSites;
 import io.holdfast.core.text.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +59,18 @@ final class RuleValidation {
      * ever, and nobody would have been asked.
      */
     static @Nullable Rejected withoutHost(StepDraft turn, HostId host) {
+        return onHosts(turn, host, turn.hosts().minus(host));
+    }
+
+    /** The same for a host that leaves its site. */
+    static @Nullable Rejected atOtherSite(StepDraft turn, Host host) {
+        return onHosts(turn, host.id(), turn.hosts().plus(host.id(), host));
+    }
+
+    private static @Nullable Rejected onHosts(StepDraft turn, HostId host, Map<HostId, Host> next) {
         List<Rule> all = List.copyOf(turn.rules().values());
-        List<RuleId> conflict =
-                RuleConflicts.smallest(all, List.copyOf(turn.hosts().minus(host).keySet()));
+        List<RuleId> conflict = RuleConflicts.smallest(
+                all.stream().map(rule -> HostSites.resolve(rule, next.values())).toList(), List.copyOf(next.keySet()));
         if (conflict.isEmpty()
                 || !RuleConflicts.smallest(all, List.copyOf(turn.hosts().keySet()))
                         .isEmpty()) {
@@ -71,6 +83,14 @@ final class RuleValidation {
     private static @Nullable Rejected size(StepDraft turn, Rule rule) {
         return switch (rule) {
             case Rule.VmHost vmHost -> {
+                for (Rule.SitePriority entry : vmHost.sites()) {
+                    if (!HostSites.of(turn.hosts().values()).containsKey(entry.site())) {
+                        yield reject(Rejected.Code.NOT_FOUND, "sites", Refusal.REJECT_NO_HOST_AT_SITE, entry.site());
+                    }
+                    if (Validation.range("sites.priority", entry.priority(), 0, 1000) instanceof Rejected range) {
+                        yield range;
+                    }
+                }
                 for (Rule.HostPriority entry : vmHost.hosts()) {
                     if (!turn.hosts().containsKey(entry.host())) {
                         yield Rejected.unknown(entry.host());
@@ -85,7 +105,10 @@ final class RuleValidation {
                         atLeast("hosts", vmHost.hosts().size(), 1));
             }
             case Rule.Together together -> atLeast("vms", together.vms().size(), 2);
-            case Rule.Apart apart -> atLeast("vms", apart.vms().size(), 2);
+            case Rule.Apart apart ->
+                apart.bySite() && apart.sites().size() < 2
+                        ? reject(Rejected.Code.CONFLICT, "bySite", Refusal.REJECT_NOT_STRETCHED)
+                        : atLeast("vms", apart.vms().size(), 2);
             case Rule.DependsOn dependsOn -> atLeast("dependsOn", dependsOn.on().size(), 1);
         };
     }

@@ -78,6 +78,12 @@ public final class Validation {
         return Rejected.first(
                 policy(settings.policy()),
                 moves(settings.moves()),
+                range("managementSites", settings.managementSites().size(), 0, 32),
+                settings.managementSites().values().stream()
+                        .map(site -> site("managementSites", site))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null),
                 range("reportIntervalMillis", settings.reportIntervalMillis(), 100, 5000),
                 range("missedReports", settings.missedReports(), 3, 100),
                 range("connectGraceMillis", settings.connectGraceMillis(), 5000, 600_000),
@@ -94,6 +100,12 @@ public final class Validation {
                 range("brake.sharePercent", settings.brake().sharePercent(), 1, 100),
                 range("brake.minimumHosts", settings.brake().minimumHosts(), 2, Integer.MAX_VALUE),
                 range("brake.windowMillis", settings.brake().windowMillis(), 1000, 3_600_000));
+    }
+
+    private static @Nullable Rejected site(String field, String site) {
+        return site.isEmpty() || name(site) == null
+                ? null
+                : Rejected.reject(Rejected.Code.INVALID, field, Refusal.REJECT_NAME_EMPTY);
     }
 
     public static @Nullable Rejected policy(PolicyTable policy) {
@@ -162,6 +174,7 @@ public final class Validation {
                 host.rack().isEmpty() || name(host.rack()) == null
                         ? null
                         : Rejected.reject(Rejected.Code.INVALID, "rack", Refusal.REJECT_NAME_EMPTY),
+                site("site", host.site()),
                 sameAddress ? null : address(turn, host),
                 range("cpuCores", host.cpuCores(), 0, 4096),
                 range("memoryBytes", host.memoryBytes(), 0, LARGEST_MEMORY_BYTES),
