@@ -2,20 +2,24 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.decision.readiness.PlanRoom;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A drill copy runs once beside the writer of its volume, and nothing reaches that volume through it. */
@@ -91,6 +95,30 @@ class DrillCopyTest {
         world.hosts.get(copyRuns()).powerOff();
         world.run(60_000);
         assertEnded();
+    }
+
+    @Test
+    void itTakesNeitherRoomNorForceFromAFailover() {
+        PlanSite site = PlanSite.standby();
+        site.world.storageLocksOut();
+        site.done(new SiteRequest.Reshape(site.vm().but().memoryBytes(20L << 30).build()));
+        FakeHost host = site.host();
+        host.watchdogArmed = false;
+        site.done(new Request.AddDrillCopy(
+                DrillCopy.of(site.vm().withDisks(site.vm().guestDisks()), TAG, COPY, "drill-vm1", List.of())));
+        site.done(new Request.StartVmOn(COPY, host.id));
+        site.world.run(2000);
+        for (int number = 2; number <= 3; number++) {
+            site.done(new Request.AddVm(
+                    World.machine(number).but().memoryBytes(20L << 30).build()));
+        }
+        site.world.run(2000);
+        assertThat(PlanRoom.objection(site.world.state, site.world.now(), List.of(PlanSite.VM), false))
+                .isNull();
+
+        host.managementCut = host.storageCut = true;
+        site.failOver("");
+        site.until(Replica.Role.PRIMARY);
     }
 
     private void assertEnded() {

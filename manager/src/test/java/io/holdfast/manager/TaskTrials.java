@@ -127,6 +127,7 @@ final class TaskTrials {
             case RECOVERY_DRILL -> plan(false);
             case RECOVERY -> plan(true);
             case SITE_SWITCH_OVER -> switchOver(variant == 0);
+            case SITE_DRILL -> siteDrill();
             case SITE_FAILOVER -> siteFailover();
             case PAIR_SETUP ->
                 setup(
@@ -184,6 +185,18 @@ final class TaskTrials {
         String name = sites.replicated(primary ? sites.a : sites.b);
         return post("/recovery-plans/" + name + "/actions/switch-over", "{'confirm': '" + name + "'}")
                 .then(() -> sites.assertRunsOnlyAt(primary ? sites.b : sites.a, name));
+    }
+
+    private Trial siteDrill() {
+        TwoSites sites = world.sites();
+        String name = sites.replicated(sites.b);
+        return post("/recovery-plans/" + name + "/actions/test-failover", "{}").then(() -> {
+            assertThat(world.agents.replication.guests)
+                    .filteredOn(start -> start.getVmName().matches("drill-.*-" + name))
+                    .extracting(start -> start.getRun())
+                    .containsOnly(1L);
+            assertThat(world.get("/vms").findValuesAsText("name")).noneMatch(vm -> vm.startsWith("drill-"));
+        });
     }
 
     private Trial siteFailover() {

@@ -43,6 +43,21 @@ final class TwinReplication {
         long cutNanos;
         final List<ReplicaPoint> kept = new ArrayList<>();
 
+        final Map<String, ReplicaPoint> held = new HashMap<>();
+
+        void hold(Map<String, String> holds) {
+            held.keySet().retainAll(holds.keySet());
+            holds.forEach((holder, id) -> held.computeIfAbsent(
+                    holder,
+                    _ -> kept.stream()
+                            .filter(its -> its.getId().equals(id))
+                            .findFirst()
+                            .map(ReplicaPoint::toBuilder)
+                            .orElseGet(this::toKeep)
+                            .addHolders(holder)
+                            .build()));
+        }
+
         List<String> disks() {
             return ids(run.getVm().getDisksList());
         }
@@ -105,6 +120,14 @@ final class TwinReplication {
         }
     }
 
+    /** The tags of the points that drills hold. */
+    synchronized List<String> held() {
+        return journals.values().stream()
+                .flatMap(journal -> journal.held.values().stream())
+                .map(ReplicaPoint::getTag)
+                .toList();
+    }
+
     /** An hour is over: each replica keeps its point. */
     synchronized void keepPoints() {
         journals.values().forEach(journal -> journal.kept.add(journal.toKeep().build()));
@@ -116,11 +139,13 @@ final class TwinReplication {
             if (journals.get(taking.getVmId()) instanceof Journal journal
                     && host.runs(taking.getVmId(), journal.run.getVm().getRun())) {
                 journal.link = order.getLinks(0);
+                journal.hold(taking.getHoldsMap());
                 var receiver = status.addReceiversBuilder()
                         .setVmId(taking.getVmId())
                         .setRun(journal.run.getVm().getRun())
                         .setPort(7423)
-                        .addAllKept(journal.kept);
+                        .addAllKept(journal.kept)
+                        .addAllKept(journal.held.values());
                 if (!journal.point.getId().isEmpty()) {
                     receiver.setPoint(journal.point).setAgeMillis(now.millisSince(journal.cutNanos));
                 }

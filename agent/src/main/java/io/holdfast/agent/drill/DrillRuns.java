@@ -54,15 +54,19 @@ public final class DrillRuns implements Runnable {
     /** QEMU starts paused, on empty overlays: only then has it a folder for the sockets of their snapshots. */
     public CommandResult start(Command asked) {
         StartVm.Builder start = asked.getStartVm().toBuilder();
-        if (!start.getDisksList().stream().allMatch(DrillDisks::is)) {
-            return vms.start(asked, "a drill copy must have no volume of a datastore");
+        if (!start.getDisksList().stream().allMatch(disk -> DrillDisks.is(disk) || disk.getReadOnly())) {
+            return vms.start(asked, "a drill copy must write to no volume of a datastore");
         }
         DrillRun drill = new DrillRun(parts, start.getVmId(), start.getRun());
         for (int at = 0; at < start.getDisksCount(); at++) {
-            start.getDisksBuilder(at).setVolume(drill.name() + "/" + at);
+            if (DrillDisks.is(start.getDisks(at))) {
+                start.getDisksBuilder(at).setVolume(drill.name() + "/" + at);
+            }
         }
         Command command = asked.toBuilder().setStartVm(start).build();
-        List<Disk> disks = FirmwareVolume.guestDisks(command.getStartVm().getDisksList());
+        List<Disk> disks = FirmwareVolume.guestDisks(command.getStartVm().getDisksList()).stream()
+                .filter(DrillDisks::is)
+                .toList();
         return vms.startPaused(
                 command,
                 xml -> {

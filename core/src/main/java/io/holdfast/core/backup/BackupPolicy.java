@@ -4,7 +4,6 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.dates.WallDates;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Message;
-import io.holdfast.core.volumes.DrillCopy;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -73,7 +72,7 @@ public record BackupPolicy(
 
     /** Whether the policy is for this VM. */
     public boolean covers(Vm vm) {
-        return (tag.isEmpty() || vm.tags().contains(tag)) && !DrillCopy.is(vm);
+        return tag.isEmpty() || vm.tags().contains(tag);
     }
 
     /** The window is open and has seen no backup. */

@@ -28,12 +28,13 @@ public final class DrillCopy {
     /**
      * A stopped copy.
      *
-     * @param original as a failover would start it, with the replica's volumes
+     * @param original as a failover would start it, with the replica's disks. Those that nobody writes have no
+     *     snapshots, and are shared
      * @param tag of the kept point: "holdfast-" and a UUID
      */
     public static Vm of(Vm original, String tag, VmId id, String name, List<Nic> nics) {
         List<Disk> disks = original.disks().stream()
-                .map(disk -> disk.withVolume("." + tag + "." + disk.volume()))
+                .map(disk -> disk.readOnly() ? disk : disk.withVolume("." + tag + "." + disk.volume()))
                 .toList();
         // Work on its host ends it, and waits for nobody.
         HaSettings ha = HaSettings.DEFAULT.withLiveMigration(false).withShutdown(GRACE_MILLIS, true);
@@ -59,7 +60,12 @@ public final class DrillCopy {
     }
 
     public static boolean is(@Nullable Vm vm) {
-        return vm != null && !vm.disks().isEmpty() && origin(vm.disks().getFirst()) != null;
+        for (Disk disk : vm == null ? List.<Disk>of() : vm.disks()) {
+            if (origin(disk) != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Null: it is no disk of a copy. */
@@ -72,10 +78,10 @@ public final class DrillCopy {
 
     /** Whether this VM is a copy that reads this volume. */
     public static boolean reads(Vm vm, DatastoreId datastore, String volume) {
-        return is(vm)
-                && vm.disks().stream()
-                        .anyMatch(disk -> disk.datastore().equals(datastore)
-                                && origin(disk) instanceof Origin origin
-                                && origin.volume().equals(volume));
+        return vm.disks().stream()
+                .anyMatch(disk -> disk.datastore().equals(datastore)
+                        && disk.volume().endsWith(volume)
+                        && origin(disk) instanceof Origin origin
+                        && origin.volume().equals(volume));
     }
 }

@@ -13,6 +13,7 @@ import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
@@ -107,7 +108,7 @@ public final class BackupScheduler {
                 .map(RestoreTests.Remains::vm)
                 .toList();
         return state.vms().values().stream()
-                .filter(vm -> !ofTests.contains(vm.id()) && !vm.onStandby())
+                .filter(vm -> !ofTests.contains(vm.id()) && !vm.onStandby() && !DrillCopy.is(vm))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.manager.http;
 
+import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.request.ReplicaGuard;
 import io.holdfast.core.inventory.ClusterId;
@@ -9,6 +10,8 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
@@ -126,6 +129,19 @@ public final class Directory {
 
     /** The same for a route that reaches the guest or its disks without the core, which would refuse a replica. */
     public Found<Vm> guest(String idOrName) {
+        Found<Vm> found = guestOrDrillCopy(idOrName);
+        if (DrillCopy.is(found.thing())) {
+            throw ProblemException.of(Rejected.reject(
+                    Rejected.Code.CONFLICT,
+                    "vm",
+                    Refusal.REJECT_DRILL_COPY,
+                    found.thing().name()));
+        }
+        return found;
+    }
+
+    /** The same for a route by which people look into a guest. */
+    public Found<Vm> guestOrDrillCopy(String idOrName) {
         Found<Vm> found = vm(idOrName);
         if (found.thing().onStandby()) {
             throw ProblemException.of(ReplicaGuard.refusal(found.thing()));

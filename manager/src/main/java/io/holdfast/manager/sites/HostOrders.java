@@ -117,7 +117,8 @@ final class HostOrders {
                     .setVmId(vm.id().value())
                     .setPeer(plan.peer())
                     .setKeepEverySeconds(Math.toIntExact(KEEP_EVERY.toSeconds()))
-                    .setKeep(KEEP);
+                    .setKeep(KEEP)
+                    .putAllHolds(ReplicaDrills.holds(sites, vm));
         }
     }
 

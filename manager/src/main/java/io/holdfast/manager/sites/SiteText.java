@@ -86,6 +86,18 @@ enum SiteText {
     SILENT(
             "It runs, but neither a service nor its guest agent has answered within {0} s.",
             "已运行，但服务和客户机代理在 {0} 秒内均无应答。"),
+    NOT_ISOLATED("Other VMs use network {0}. Give the drill a network of its own.", "网络 {0} 被其他虚拟机使用。请为演练指定专用网络。"),
+    NO_NETWORK(
+            "This site has no network {0}. Add it, or name another one in the plan.",
+            "本站点没有网络 {0}。请添加该网络，或在计划中指定其他网络。"),
+    NO_RESERVE("The cluster has no room for its copy beside the reserve.", "除故障切换预留外，集群没有资源运行其演练虚拟机。"),
+    NOT_HELD(
+            "Its replica has taken no snapshot within {0} s. See the problems of the plan.",
+            "其容灾副本未能在 {0} 秒内创建快照。请查看该计划的问题。"),
+    COPY_ENDED("Its copy has ended early. The timeline says why.", "其演练虚拟机已提前结束。原因请查看时间线。"),
+    HOLDING("Taking snapshots of the replicas", "正在为容灾副本创建快照"),
+    KEEPING("Keeping the copies for {0} s", "演练虚拟机保留 {0} 秒"),
+    REMOVING_COPIES("Removing the copies", "正在删除演练虚拟机"),
     MORE("{0} more", "另有 {0} 项"),
     AWAITS_PEER("Waiting for the peer site {0}", "正在等待对端站点 {0}"),
     AWAITS_WORD(

@@ -43,7 +43,9 @@ public final class SitesFeature {
                 new HostOrders(sites),
                 watch);
         frame.serve(new PeerRoutes(sites).routes());
-        frame.serve(new PlanRoutes(sites, runs, leases).routes());
+        PlanRoutes orders = new PlanRoutes(sites, runs, leases);
+        frame.serve(orders.routes());
+        ReplicaDrills.add(orders, readiness);
         frame.serve(List.of(Route.get(PeerLine.PATH, context -> line.answer(context, word))));
         return new PlanEdits(sites, new PlanView(sites, leases), isBackupPlan);
     }

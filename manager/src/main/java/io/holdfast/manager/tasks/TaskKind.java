@@ -47,6 +47,11 @@ public enum TaskKind {
             "POST /recovery-plans/{plan}/actions/switch-over",
             "Switch recovery plan {0} over",
             "计划切换恢复计划 {0}"),
+    SITE_DRILL(
+            Scope.GLOBAL,
+            "POST /recovery-plans/{plan}/actions/test-failover",
+            "Drill recovery plan {0} on its replicas",
+            "基于容灾副本演练恢复计划 {0}"),
     SITE_FAILOVER(
             Scope.GLOBAL,
             "POST /recovery-plans/{plan}/actions/failover",

@@ -96,7 +96,7 @@ public final class DeviceRoutes {
 
     /** Asked now: nobody has to keep what a guest says of itself. */
     private void guest(Context context) {
-        var found = directory.guest(context.pathParam("vm"));
+        var found = directory.guestOrDrillCopy(context.pathParam("vm"));
         State state = found.loop().state();
         Vm vm = found.thing();
         GuestFacts facts = ask(

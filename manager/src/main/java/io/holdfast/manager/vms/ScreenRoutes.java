@@ -78,7 +78,7 @@ public final class ScreenRoutes {
     }
 
     private void open(Context context, boolean serial) {
-        var found = directory.guest(context.pathParam("vm"));
+        var found = directory.guestOrDrillCopy(context.pathParam("vm"));
         Fields.of(context.body()).end();
         State state = found.loop().state();
         Vm vm = found.thing();

@@ -25,6 +25,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.settings.Brake;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.DrillCopy;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -62,11 +63,14 @@ public final class PowerFencing {
                 && patience.still();
     }
 
-    /** This VM waits for a proof, and force would bring one for each of its disks. No guest is risked for a replica. */
+    /**
+     * This VM waits for a proof, and force would bring one for each of its disks. No guest is risked for a replica or a
+     * drill copy.
+     */
     boolean reaches(Vm vm) {
         return allowed
-                && (vm.onStandby()
-                        ? turn.guestsOn(host).isEmpty()
+                && (vm.onStandby() || DrillCopy.is(vm)
+                        ? turn.guestsOn(host).stream().map(turn.vms()::get).allMatch(DrillCopy::is)
                         : (turn.recoveries.containsKey(vm.id()) || GuestFences.doomed(turn, vm.id())))
                 && (maySwitchOff() || datastores(vm).allMatch(each -> expires(each) || each.lockOutDriver() != null));
     }

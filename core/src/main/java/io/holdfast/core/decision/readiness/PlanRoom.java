@@ -11,14 +11,22 @@ import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.readiness.Reserve;
 import io.holdfast.core.text.Sentence;
+import io.holdfast.core.volumes.DrillCopy;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether the standby could run a plan. It can take a second, like any proof of the reserve. */
 public final class PlanRoom {
     private PlanRoom() {}
+
+    private static void end(StepDraft turn, VmId id) {
+        if (turn.live(id) instanceof Placement run && !run.migrating()) {
+            turn.put(run.endedBy(List.of(turn.ended(run, EndCause.COMMANDED, Proof.ProcessEnded.How.REPORT))));
+        }
+    }
 
     /**
      * Why some of these replicas would stay down after a failover: room, networks, rules. Changes nothing.
@@ -30,10 +38,19 @@ public final class PlanRoom {
         StepDraft turn = new StepDraft(state, now);
         for (VmId id : replicas) {
             if (turn.vms().get(id) instanceof Vm vm && vm.onStandby()) {
-                if (turn.live(id) instanceof Placement run && !run.migrating()) {
-                    turn.put(run.endedBy(List.of(turn.ended(run, EndCause.COMMANDED, Proof.ProcessEnded.How.REPORT))));
-                }
+                end(turn, id);
                 turn.put(vm.withReplica(null).withRequested(RequestedState.STARTED));
+            }
+        }
+        // A failover cancels the drill of its plan.
+        for (Vm copy : state.vms().values()) {
+            if (DrillCopy.is(copy)
+                    && replicas.stream()
+                            .flatMap(id -> Stream.ofNullable(state.vms().get(id)))
+                            .flatMap(vm -> vm.disks().stream())
+                            .anyMatch(disk -> DrillCopy.reads(copy, disk.datastore(), disk.volume()))) {
+                end(turn, copy.id());
+                turn.put(copy.withRequested(RequestedState.STOPPED));
             }
         }
         Occupancy occupancy = Occupancy.of(turn);

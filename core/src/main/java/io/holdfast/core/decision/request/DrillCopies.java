@@ -11,11 +11,13 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.Volume;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link DrillCopy} is added, started once, stopped and removed. What it reads stays meanwhile. */
@@ -24,15 +26,19 @@ final class DrillCopies {
 
     static @Nullable Rejected add(StepDraft turn, Vm copy) {
         for (Disk disk : copy.disks()) {
-            Disk read =
-                    DrillCopy.origin(disk) instanceof DrillCopy.Origin origin ? disk.withVolume(origin.volume()) : null;
-            if (read == null
-                    || turn.volumes().values().stream()
-                            .noneMatch(volume -> volume.is(read) && volume.stage() == Volume.Stage.READY)) {
+            boolean there = DrillCopy.origin(disk) instanceof DrillCopy.Origin origin
+                    ? turn.volumes().values().stream()
+                                    .noneMatch(volume -> volume.is(disk.withVolume(origin.volume()))
+                                            && volume.stage() != Volume.Stage.READY)
+                            && turn.vms().values().stream()
+                                    .flatMap(vm -> vm.disks().stream())
+                                    .anyMatch(disk.withVolume(origin.volume())::sameVolume)
+                    : disk.readOnly();
+            if (!there) {
                 return reject(Rejected.Code.NOT_FOUND, "disks", Refusal.REJECT_UNKNOWN_VOLUME, disk.volume());
             }
         }
-        if (copy.disks().isEmpty()) {
+        if (!DrillCopy.is(copy)) {
             return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_DISK);
         }
         // Without that volume, its host would write the variables to the datastore.
@@ -57,11 +63,11 @@ final class DrillCopies {
             when turn.volumes().get(delete.volume()) instanceof Volume volume ->
                 read(turn, volume.datastore(), volume.file());
             case Request.RemoveVm remove
-            when turn.vms().get(remove.vm()) instanceof Vm vm && !vm.disks().isEmpty() ->
-                read(
-                        turn,
-                        vm.disks().getFirst().datastore(),
-                        vm.disks().getFirst().volume());
+            when turn.vms().get(remove.vm()) instanceof Vm vm ->
+                vm.disks().stream()
+                        .flatMap(disk -> Stream.ofNullable(read(turn, disk.datastore(), disk.volume())))
+                        .findFirst()
+                        .orElse(null);
             default -> null;
         };
     }
@@ -84,6 +90,7 @@ final class DrillCopies {
             case Request.BalanceVm move -> List.of(move.vm());
             case Request.AddSnapshot add -> List.of(add.vm());
             case Request.PutSnapshotPlan put -> List.of(put.plan().vm());
+            case Request.Site(SiteRequest.Join join) -> List.of(join.vm());
             case Request.PutRule put -> put.rule().vms();
             case Request.PutService put ->
                 put.service().members().stream().map(Service.Member::vm).toList();
