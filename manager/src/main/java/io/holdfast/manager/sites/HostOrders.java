@@ -214,7 +214,11 @@ final class HostOrders {
 
     private void call(State state, Host host, Replicate order, Map<String, Vm> members) {
         long askedNanos = sites.frame().workers().nanos();
-        switch (sites.frame().calls().work(state, host, Command.newBuilder().setReplicate(order), ANSWER)) {
+        // No point leaves before a host knows of the commit that allows it, so an older database is found out.
+        Command.Builder command = Command.newBuilder()
+                .setReplicate(order)
+                .setCommit(state.stored().commit());
+        switch (sites.frame().calls().work(state, host, command, ANSWER)) {
             case HostCalls.Work.Done done -> {
                 taken.put(host.id(), new Sights.Seen<>(order, askedNanos));
                 learn(order, done.result().getReplication(), members, askedNanos);

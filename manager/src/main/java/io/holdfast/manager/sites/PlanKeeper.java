@@ -44,9 +44,8 @@ final class PlanKeeper {
             }
         });
         if (idle(id) instanceof Plan plan) {
-            if (plan.home().here()) {
-                every(ROOM, Sights.aboutVm(plan, "points"), List.of(), () -> expirePoints(plan));
-            } else {
+            every(ROOM, Sights.aboutVm(plan, "points"), List.of(), () -> expirePoints(plan));
+            if (!plan.home().here()) {
                 plan.entries().forEach(entry -> keepReplica(plan, entry));
                 every(ROOM, Sights.aboutRoom(plan), List.of(plan.members()), () -> requireRoom(sites, plan, true));
             }
