@@ -39,6 +39,7 @@ final class Greeting {
                             .setKnowsTuning(true)
                             .setKnowsLinksAndShares(true)
                             .setKnowsFirmwareVolumes(true)
+                            .setKnowsReplication(true)
                             .setKnowsGuestDevices(true))
                     .build();
         } catch (IOException e) {
