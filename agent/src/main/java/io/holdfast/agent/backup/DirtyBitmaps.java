@@ -36,6 +36,7 @@ public final class DirtyBitmaps {
     /** The granularity of replication, in bytes. No bitmap is finer. */
     public static final int FINE_BYTES = 4096;
 
+    private static final Gson JSON = new Gson();
     private static final String REPLICA = OURS + "replica-";
     private static final String LIBVIRT_NODE = "libvirt-";
 
@@ -311,7 +312,7 @@ public final class DirtyBitmaps {
     /** One command of QEMU's monitor. */
     public JsonElement ask(String what, Map<String, Object> arguments) throws IOException {
         try {
-            String command = new Gson().toJson(Map.of("execute", what, "arguments", arguments));
+            String command = JSON.toJson(Map.of("execute", what, "arguments", arguments));
             JsonObject answer =
                     JsonParser.parseString(hypervisor.monitor(uuid, command)).getAsJsonObject();
             if (!answer.has("return")) {

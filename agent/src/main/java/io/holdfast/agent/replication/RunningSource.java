@@ -98,14 +98,15 @@ final class RunningSource {
         while (true) {
             LeaseStatus.Builder status = lease.status();
             long since = status.getAgeMillis() - status.getLastWriteMillis();
-            boolean waited = Waits.nowMillis() - begun >= RENEWAL_WAIT_MILLIS;
+            long due = periodMillis - status.getAgeMillis();
+            boolean waited = Waits.nowMillis() + Math.max(0, due) - begun >= RENEWAL_WAIT_MILLIS;
             if (status.getAgeMillis() >= 0 && since <= FRESH_MILLIS + (waited ? periodMillis : 0)) {
                 return;
             }
             if (waited) {
                 throw new IOException("a datastore of the VM does not answer");
             }
-            Waits.sleep(100);
+            Waits.sleep(Math.max(0, due) + 100);
         }
     }
 
