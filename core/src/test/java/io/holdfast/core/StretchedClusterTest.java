@@ -223,6 +223,21 @@ class StretchedClusterTest {
     }
 
     @Test
+    void vmsThatStayTogetherAndPreferDifferentSitesDoNotCommute() {
+        world.withVms(2);
+        world.request(new Request.PutRule(new Rule.Together(new RuleId("t"), true, vms(1, 2))));
+        world.run(5000);
+        at("a", false, 1);
+        world.request(new Request.PutRule(
+                new Rule.VmHost(new RuleId("b"), false, vms(2), List.of(), List.of(new Rule.SitePriority("b", 0)))));
+        world.feed(new Event.PoolRead(world.now(), FakeHost.STORE, true));
+        world.feed(new Event.PoolRead(world.now(), FakeHost.STORE, false));
+        world.run(15_000);
+
+        assertThat(world.sent(Command.MigrateVm.class)).hasSize(1);
+    }
+
+    @Test
     void balancingStaysWithinASite() {
         IntStream.rangeClosed(1, 5)
                 .forEach(host -> world.request(new Request.SetAdminState(World.host(host), AdminState.DISABLED)));

@@ -72,6 +72,8 @@ final class StretchedCeph {
                 () -> run("b", step("disks", "b", address("b"), "2", "3"))));
         await("osd stat", " 4 up");
         product("ceph osd pool create vms 8; ceph osd pool application enable vms rbd; stretch tiebreaker");
+        // As after an interruption.
+        product("locate_host store0 site-a; add_stretch_rule; stretch tiebreaker");
         awaitService("a");
     }
 

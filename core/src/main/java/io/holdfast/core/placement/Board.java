@@ -56,6 +56,7 @@ final class Board {
     private final double[] memory;
     private final int[] placedOn;
     private final int[] eachAlone;
+    private final Map<List<List<HostId>>, int[]> sitePlaces = new HashMap<>();
 
     Board(PlanProblem problem) {
         this.problem = problem;
@@ -208,7 +209,9 @@ final class Board {
         Rule.Apart bySite = rule instanceof Rule.Apart its && its.bySite() ? its : null;
         int[] place = bySite == null || rule.vms().stream().noneMatch(unitOf::containsKey)
                 ? eachAlone
-                : bySite.places(hosts.stream().map(PlanHost::id).toList());
+                : sitePlaces.computeIfAbsent(
+                        bySite.sites(),
+                        _ -> bySite.places(hosts.stream().map(PlanHost::id).toList()));
         Group group = new Group(rule.id(), apart, strict, new int[hosts.size()], place);
         BitSet used = new BitSet(hosts.size());
         boolean anyRunning = false;

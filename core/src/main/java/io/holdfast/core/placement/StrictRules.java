@@ -151,8 +151,8 @@ final class StrictRules {
             rulesOf.get(unit).add(apart.size());
         }
         if (rule.bySite()) {
+            site = bySite.isEmpty() ? rule.places(hostIds) : site;
             bySite.set(apart.size());
-            site = rule.places(hostIds);
         }
         apart.add(units);
         return true;

@@ -83,7 +83,7 @@ public final class MigrationPlanning {
     /** Whoever was to follow a host that came back has had the time. */
     private static void forgetReturns(StepDraft turn) {
         for (var entry : turn.cameBack.entrySet()) {
-            if (turn.nanos() - entry.getValue() > FOLLOW_NANOS) {
+            if (turn.nanos() - entry.getValue() > FOLLOW_NANOS && !SiteFailback.underWay(turn)) {
                 turn.cameBack = turn.cameBack.minus(entry.getKey());
             }
         }
@@ -325,11 +325,12 @@ public final class MigrationPlanning {
     }
 
     private static PlanProblem problem(StepDraft turn, TreeMap<VmId, Move> ready, LiveTargets targets) {
+        SiteFailback sites = new SiteFailback(turn, targets);
         List<PlanVm> vms = new ArrayList<>();
         for (Move move : ready.values()) {
             Vm vm = turn.vm(move.vm());
             HostId at = turn.placement(move.vm()).host();
-            vms.add(HostCapacity.demand(turn, vm, at, excluded(turn, move, at, targets)));
+            vms.add(HostCapacity.demand(turn, vm, at, excluded(turn, move, at, targets, sites)));
         }
         PlanProblem whole = RestartPlanning.problem(turn, vms);
         List<PlanHost> hosts = new ArrayList<>();
@@ -339,7 +340,8 @@ public final class MigrationPlanning {
         return new PlanProblem(hosts, vms, whole.running(), whole.rules(), whole.score());
     }
 
-    private static List<HostId> excluded(StepDraft turn, Move move, HostId at, LiveTargets targets) {
+    private static List<HostId> excluded(
+            StepDraft turn, Move move, HostId at, LiveTargets targets, SiteFailback sites) {
         Vm vm = turn.vm(move.vm());
         boolean cold = cold(turn, move, targets);
         List<HostId> result = cold ? HostCapacity.lackMachine(turn, vm) : targets.barred(vm);
@@ -357,9 +359,8 @@ public final class MigrationPlanning {
             result.addAll(HostCapacity.tooOld(turn, vm));
         }
         if (move.why() == Move.Why.FAILBACK) {
-            List<HostId> better = withMates(turn, vm.id()).stream()
-                    .flatMap(each -> SiteFailback.hosts(turn, each, targets).stream())
-                    .toList();
+            List<HostId> better =
+                    withMates(turn, vm.id()).stream().flatMap(sites::hosts).toList();
             result.addAll(turn.hosts().minusAll(better).keySet());
         }
         if (move.why() == Move.Why.DEGRADED) {

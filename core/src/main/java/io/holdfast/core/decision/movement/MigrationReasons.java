@@ -19,7 +19,6 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.policy.Action;
 import io.holdfast.core.settings.DegradedAction;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -46,11 +45,13 @@ final class MigrationReasons {
 
     private final StepDraft turn;
     private final LiveTargets targets;
+    private final SiteFailback sites;
     private final TreeMap<VmId, Want> result = new TreeMap<>();
 
     private MigrationReasons(StepDraft turn) {
         this.turn = turn;
         targets = new LiveTargets(turn);
+        sites = new SiteFailback(turn, targets);
     }
 
     static TreeMap<VmId, Want> collect(StepDraft turn) {
@@ -293,8 +294,7 @@ final class MigrationReasons {
                 && at != null
                 && rank(id, to) > rank(id, at)
                 && targets.whyNever(Objects.requireNonNull(vm), to) == null
-                && !SiteFailback.waitsForStorage(turn, vm, at, to)
-                && !SiteFailback.meetsRival(turn, id, at, to)
+                && sites.mayGo(vm, turn.host(to).site())
                 && new Mtus(turn.health, turn.placements()).drop(vm, to) == null) {
             want(id, Move.Why.FAILBACK, to);
         }
@@ -302,24 +302,7 @@ final class MigrationReasons {
 
     /** The plan chooses the host, so that the VMs spread over their site. */
     private void siteFailbacks() {
-        for (Rule rule :
-                turn.cameBack.isEmpty() ? List.<Rule>of() : turn.rules().values()) {
-            boolean apart = rule instanceof Rule.Apart its && its.bySite();
-            if (apart || (rule instanceof Rule.VmHost on && !on.sites().isEmpty())) {
-                for (VmId id : rule.vms()) {
-                    if (steadyOn(id) != null
-                            && !rivalLeaves(id)
-                            && !SiteFailback.hosts(turn, turn.vm(id), targets).isEmpty()) {
-                        want(id, Move.Why.FAILBACK, null);
-                    }
-                }
-            }
-        }
-    }
-
-    /** Two that left together would meet again at the other site. */
-    private boolean rivalLeaves(VmId id) {
-        return SiteFailback.rivals(turn, id).stream().anyMatch(result::containsKey);
+        sites.leaving(id -> steadyOn(id) != null).forEach(id -> want(id, Move.Why.FAILBACK, null));
     }
 
     private int rank(VmId id, HostId host) {

@@ -11,15 +11,50 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.movement.Move;
+import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Brings VMs back to a site that has returned, as their rules wish, once its storage has caught up. */
 public final class SiteFailback {
-    private SiteFailback() {}
+    /** So many VMs are planned at a time, however large the site is. */
+    private static final int AT_A_TIME = 64;
+
+    private final StepDraft turn;
+    private final LiveTargets targets;
+
+    /** By site, the hosts that have come back and are stable. */
+    private final Map<String, List<Host>> returned = new TreeMap<>();
+
+    private final Map<VmId, List<Rule>> rules = new TreeMap<>();
+
+    /** For one look at the moves. */
+    SiteFailback(StepDraft turn, LiveTargets targets) {
+        this.turn = turn;
+        this.targets = targets;
+        turn.cameBack.forEach((id, sinceNanos) -> {
+            if (turn.hosts().get(id) instanceof Host host
+                    && !host.site().isEmpty()
+                    && turn.nanos() - sinceNanos >= MigrationReasons.STABLE_NANOS
+                    && HostCapacity.welcomes(turn, host)) {
+                returned.computeIfAbsent(host.site(), _ -> new ArrayList<>()).add(host);
+            }
+        });
+        for (Rule rule : returned.isEmpty() ? List.<Rule>of() : turn.rules().values()) {
+            rule.vms()
+                    .forEach(vm ->
+                            rules.computeIfAbsent(vm, _ -> new ArrayList<>()).add(rule));
+        }
+    }
 
     /** The alarm is stored, so a new leader waits too. */
     public static void poolRead(StepDraft turn, Event.PoolRead read) {
@@ -42,69 +77,93 @@ public final class SiteFailback {
         }
     }
 
-    /** The move crosses sites, and a datastore of the VM still rests on one of them. */
-    static boolean waitsForStorage(StepDraft turn, Vm vm, HostId from, HostId to) {
-        return !turn.host(from).site().equals(turn.host(to).site())
-                && vm.datastores().stream()
-                        .anyMatch(datastore -> turn.alarmed(Message.ALARM_CEPH_SITE, datastore.value()));
+    /** VMs still queue for their way home, so the return of their site must not be forgotten. */
+    static boolean underWay(StepDraft turn) {
+        return turn.moves().values().stream()
+                .anyMatch(move -> move.why() == Move.Why.FAILBACK
+                        && !move.pinned()
+                        && (move.underWay()
+                                || (move.waiting() instanceof Waiting why
+                                        && why.reason() == Waiting.Reason.MOVES_AT_A_TIME)));
     }
 
-    /** The hosts that have come back, and suit its rules better. As in a plan, to be apart counts more than a rank. */
-    static List<HostId> hosts(StepDraft turn, Vm vm, LiveTargets targets) {
-        HostId at = turn.placement(vm.id()).host();
-        List<Rule> rules = turn.rules().values().stream()
-                .filter(rule -> rule.vms().contains(vm.id()))
-                .toList();
-        List<String> taken = rivals(turn, vm.id()).stream()
-                .map(rival -> turn.host(turn.placement(rival).host()).site())
-                .toList();
-        Comparator<HostId> suits = Comparator.<HostId>comparingInt(
-                        host -> -Collections.frequency(taken, turn.host(host).site()))
-                .thenComparingInt(host -> Rule.rank(rules, vm.id(), host));
-        List<HostId> better = new ArrayList<>();
-        turn.cameBack.forEach((to, sinceNanos) -> {
-            if (vm.ha().failback()
-                    && turn.nanos() - sinceNanos >= MigrationReasons.STABLE_NANOS
-                    && turn.hosts().get(to) instanceof Host host
-                    && !host.site().isEmpty()
-                    && !host.site().equals(turn.host(at).site())
-                    && !waitsForStorage(turn, vm, at, to)
-                    && suits.compare(to, at) > 0
-                    && allowed(rules, to)
-                    && HostCapacity.welcomes(turn, host)
-                    && !turn.health(to).degradedFor(vm)
-                    && targets.whyNever(vm, to) == null
-                    && new Mtus(turn.health, turn.placements()).drop(vm, to) == null) {
-                better.add(to);
+    /** Of the VMs that are free to move, those that go now. Two rivals that left together would meet again. */
+    Set<VmId> leaving(Predicate<VmId> free) {
+        Set<VmId> leaving = new TreeSet<>();
+        for (VmId id : rules.keySet()) {
+            if (leaving.size() < AT_A_TIME
+                    && free.test(id)
+                    && rivals(id).noneMatch(leaving::contains)
+                    && hosts(turn.vm(id)).findAny().isPresent()) {
+                leaving.add(id);
             }
-        });
-        return better;
+        }
+        return leaving;
     }
 
-    private static boolean allowed(List<Rule> rules, HostId to) {
-        return rules.stream()
-                .noneMatch(rule -> rule instanceof Rule.VmHost on
-                        && on.strict()
-                        && on.hosts().stream().noneMatch(entry -> entry.host().equals(to)));
+    /**
+     * The returned hosts of the sites that suit its rules better, and those of the VMs that must go with it no worse.
+     */
+    Stream<HostId> hosts(Vm vm) {
+        String at = siteOf(vm.id());
+        return returned.entrySet().stream()
+                .filter(site -> vm.ha().failback()
+                        && suits(vm.id()).compare(site.getKey(), at) > 0
+                        && MigrationPlanning.withMates(turn, vm.id()).stream()
+                                .allMatch(each -> mayGo(each, site.getKey())))
+                .flatMap(site -> site.getValue().stream())
+                .map(Host::id)
+                .filter(to -> allowed(vm.id(), to)
+                        && !turn.health(to).degradedFor(vm)
+                        && targets.whyNever(vm, to) == null
+                        && new Mtus(turn.health, turn.placements()).drop(vm, to) == null);
+    }
+
+    /** A preferred host asks this too. Rules by site go first, or a VM would move back and forth. */
+    boolean mayGo(Vm vm, String site) {
+        String at = siteOf(vm.id());
+        return site.equals(at)
+                || (!site.isEmpty() && storageIsWhole(vm) && suits(vm.id()).compare(site, at) >= 0);
+    }
+
+    /** As in a plan, to be apart counts more than a priority. */
+    private Comparator<String> suits(VmId vm) {
+        return Comparator.<String>comparingLong(site ->
+                        -rivals(vm).map(this::siteOf).filter(site::equals).count())
+                .thenComparingInt(site -> rulesOf(vm, Rule.VmHost.class)
+                        .flatMap(on -> on.sites().stream())
+                        .filter(entry -> entry.site().equals(site))
+                        .mapToInt(entry -> entry.priority() + 1)
+                        .sum());
+    }
+
+    private boolean storageIsWhole(Vm vm) {
+        return vm.datastores().stream()
+                .noneMatch(datastore -> turn.alarmed(Message.ALARM_CEPH_SITE, datastore.value()));
+    }
+
+    private boolean allowed(VmId vm, HostId to) {
+        return rulesOf(vm, Rule.VmHost.class)
+                .filter(Rule.VmHost::strict)
+                .allMatch(
+                        on -> on.hosts().stream().anyMatch(entry -> entry.host().equals(to)));
     }
 
     /** The running VMs that a rule wants at another site than this one. */
-    static List<VmId> rivals(StepDraft turn, VmId vm) {
-        return turn.rules().values().stream()
-                .filter(rule -> rule instanceof Rule.Apart apart
-                        && apart.bySite()
-                        && apart.vms().contains(vm))
-                .flatMap(rule -> rule.vms().stream())
-                .filter(other -> !other.equals(vm) && turn.live(other) != null)
-                .toList();
+    private Stream<VmId> rivals(VmId vm) {
+        return rulesOf(vm, Rule.Apart.class)
+                .filter(Rule.Apart::bySite)
+                .flatMap(apart -> apart.vms().stream())
+                .filter(other -> !other.equals(vm) && turn.live(other) != null);
     }
 
-    /** The move would bring the VM to the site of a rival. */
-    static boolean meetsRival(StepDraft turn, VmId vm, HostId from, HostId to) {
-        String site = turn.host(to).site();
-        return !site.equals(turn.host(from).site())
-                && rivals(turn, vm).stream()
-                        .anyMatch(rival ->
-                                turn.host(turn.placement(rival).host()).site().equals(site));
+    private <R extends Rule> Stream<R> rulesOf(VmId vm, Class<R> kind) {
+        return rules.getOrDefault(vm, List.of()).stream()
+                .filter(kind::isInstance)
+                .map(kind::cast);
+    }
+
+    private String siteOf(VmId vm) {
+        return turn.host(turn.placement(vm).host()).site();
     }
 }
