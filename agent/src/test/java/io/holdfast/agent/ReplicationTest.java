@@ -117,7 +117,7 @@ class ReplicationTest extends BackupRig {
         status();
         await().atMost(SOON).until(() -> !qemu("query-named-block-nodes").contains("holdfast-replica"));
         assertThat(qemu("query-named-block-nodes") + qemu("query-jobs")).doesNotContain("cut-");
-        assertThat(host.run("ss", "-ltn")).doesNotContain(":7423");
+        await().atMost(SOON).until(() -> !host.run("ss", "-ltn").contains(":7423"));
     }
 
     @Test
