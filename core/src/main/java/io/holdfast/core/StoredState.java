@@ -54,6 +54,7 @@ public final class StoredState {
     private PSortedMap<VolumeId, Volume> mirrors = TreePMap.empty();
     private PSortedMap<SnapshotId, Snapshot> snapshots = TreePMap.empty();
     private PSortedMap<VmId, Snapshot> suspended = TreePMap.empty();
+    private PSortedMap<SnapshotId, Snapshot> inRuns = TreePMap.empty();
     private PSortedMap<VmId, SnapshotPlan> snapshotPlans = TreePMap.empty();
     private PSortedMap<VmId, Vm> vms = TreePMap.empty();
     private PSortedMap<VmId, Vm> replicated = TreePMap.empty();
@@ -84,6 +85,7 @@ public final class StoredState {
         mirrors = other.mirrors;
         snapshots = other.snapshots;
         suspended = other.suspended;
+        inRuns = other.inRuns;
         snapshotPlans = other.snapshotPlans;
         vms = other.vms;
         replicated = other.replicated;
@@ -297,9 +299,16 @@ public final class StoredState {
         return suspended;
     }
 
+    /** A run works on a snapshot of this VM, or is about to. Quick, for each tick asks it of each replica. */
+    public boolean inDiskWork(VmId vm) {
+        return !inRuns.isEmpty()
+                && inRuns.values().stream().anyMatch(snapshot -> snapshot.vm().equals(vm));
+    }
+
     private void putSnapshot(Snapshot snapshot) {
         removeSnapshot(snapshot.id());
         snapshots = snapshots.plus(snapshot.id(), snapshot);
+        inRuns = snapshot.inRun() ? inRuns.plus(snapshot.id(), snapshot) : inRuns;
         suspended = snapshot.due() ? suspended.plus(snapshot.vm(), snapshot) : suspended;
     }
 
@@ -308,6 +317,7 @@ public final class StoredState {
             suspended = suspended.minus(before.vm());
         }
         snapshots = snapshots.minus(id);
+        inRuns = inRuns.minus(id);
     }
 
     /** Snapshots that are taken by themselves, by virtual machine. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.HaMode;
@@ -110,6 +111,36 @@ class HomeTest {
         site.untilRuns();
         assertThat(site.guestStarts()).isEqualTo(1);
         assertThat(site.vm().part().base()).isEmpty();
+    }
+
+    private SnapshotId receivesOverASnapshot() {
+        SnapshotId id = new SnapshotId("s1");
+        site.done(new Request.AddSnapshot(id, VM, "old"));
+        site.done(new Request.FinishSnapshot(id, false));
+        peerHasTakenOver();
+        site.untilOff();
+        site.done(new SiteRequest.BeginReceiving(VM, site.disk(Replica.JOURNAL)));
+        site.untilRuns();
+        return id;
+    }
+
+    @Test
+    void aReceiverMakesWayForTheDeletionOfASnapshot() {
+        site.done(new Request.DeleteSnapshot(receivesOverASnapshot()));
+        world.until(5000, () -> world.state.snapshots().isEmpty());
+        site.untilRuns();
+        assertThat(site.guestStarts()).isEqualTo(1);
+    }
+
+    @Test
+    void aDeletionThatCannotBeginHoldsNoFailoverUp() {
+        site.done(new Request.DeleteSnapshot(receivesOverASnapshot()));
+        world.startFails = _ -> true;
+        world.run(10_000);
+        world.startFails = _ -> false;
+        site.done(new SiteRequest.TakeHome(PLAN, 3, Home.Got.PERSON, "ann", Map.of(VM, "")));
+        assertThat(site.until(Replica.Role.PRIMARY)).isLessThan(1500);
+        assertThat(site.guestStarts()).isEqualTo(1);
     }
 
     @Test

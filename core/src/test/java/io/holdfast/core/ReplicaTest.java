@@ -12,6 +12,8 @@ import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.HostNetwork;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
@@ -83,6 +85,18 @@ class ReplicaTest {
         world.startFails = _ -> false;
         site.untilRuns();
         assertThat(site.vm().part().problem()).isEmpty();
+    }
+
+    @Test
+    void aDrillFromBackupsMayHaveItsAddressInAnotherNetwork() {
+        site.done(new Request.ChangeNetworks(List.of("net", "drill")));
+        site.done(new Request.ChangeHost(
+                World.inventory(3).withNetworks(List.of(new HostNetwork("drill", "vmbr1", List.of("b1"))))));
+        assertThat(site.refusal(
+                        new Request.AddVm(World.machine(2).withNics(site.vm().nics()))))
+                .contains("REJECT_MAC_TAKEN");
+        site.done(new Request.AddVm(World.machine(2)
+                .withNics(List.of(new Nic("drill", site.vm().nics().getFirst().mac())))));
     }
 
     @Test

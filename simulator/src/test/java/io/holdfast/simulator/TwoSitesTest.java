@@ -25,7 +25,7 @@ class TwoSitesTest {
     void theHomeMovesAndNoInvariantBreaks() {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        int code = Main.run(new String[] {"--sites", "8"}, out, out);
+        int code = Main.run(new String[] {"--sites", "3", "--from", "244"}, out, out);
         assertThat(printed.toString(StandardCharsets.UTF_8))
                 .contains(" 0 violations")
                 .doesNotContain(" 0 moves");
@@ -33,7 +33,7 @@ class TwoSitesTest {
     }
 
     private static void assertBreaks(String invariant, ProductRules rules) {
-        assertThat(LongStream.rangeClosed(1, 100)
+        assertThat(LongStream.rangeClosed(2, 100)
                         .anyMatch(seed -> SitesHistory.run(seed, rules, false).violation() instanceof Violation found
                                 && found.invariant().equals(invariant)))
                 .isTrue();

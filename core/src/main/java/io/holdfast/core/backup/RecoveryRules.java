@@ -40,11 +40,12 @@ public record RecoveryRules(RecoveryPlan plan, Collection<Vm> living) {
                 .findFirst();
     }
 
-    /** A VM that has one of this one's MAC addresses. */
+    /** A VM that has one of this one's MAC addresses. A replica does not mind a drill in another network. */
     public Optional<Vm> addressOwner(Vm vm) {
         List<String> wanted = vm.nics().stream().map(Nic::mac).toList();
         return living.stream()
                 .filter(other -> other.nics().stream().map(Nic::mac).anyMatch(wanted::contains))
+                .filter(other -> !other.standsByApartFrom(vm))
                 .findFirst();
     }
 

@@ -171,6 +171,15 @@ public record Vm(
         return replica != null && replica.role() != Replica.Role.PRIMARY;
     }
 
+    /** It is a replica, and shares no network with that VM. So both may have one MAC address. */
+    public boolean standsByApartFrom(Vm other) {
+        return onStandby()
+                && !other.onStandby()
+                && nics.stream()
+                        .noneMatch(nic -> other.nics.stream()
+                                .anyMatch(its -> its.network().equals(nic.network())));
+    }
+
     /** {@link #replica} of a VM that is known to have one. */
     public Replica part() {
         return Objects.requireNonNull(replica);

@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.simulator.world.Dice;
+import io.holdfast.simulator.world.SimManager;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -41,10 +42,14 @@ final class PlanPlayer {
         }
         site.keepDefinitions(state);
         Home home = Site.home(state.stored());
-        site.sendsFor =
-                home.here() && !home.alone() && state.vms().values().stream().noneMatch(Vm::onStandby)
-                        ? home.number()
-                        : 0;
+        if (site.world.leader() instanceof SimManager leader && HomeGuard.mayTell(state)) {
+            leader.orderReplication();
+            site.sendsFor = home.here()
+                            && !home.alone()
+                            && state.vms().values().stream().noneMatch(Vm::onStandby)
+                    ? home.number()
+                    : 0;
+        }
         if (linked && peer.leading() instanceof State theirs) {
             long hold = HomeGuard.mayTell(theirs) ? home.hold() : 0;
             long delay = dice.between(100, dice.percent(5) ? 60_000 : 500) * MILLI;

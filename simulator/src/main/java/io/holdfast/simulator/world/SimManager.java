@@ -342,6 +342,14 @@ public final class SimManager extends Actor {
         }
     }
 
+    /** Its orders of replication bear its latest commit, as each command of the core does. */
+    public void orderReplication() {
+        State told = state;
+        for (SimHost host : world.hosts) {
+            world.link(host, this).down(() -> host.agent.receive(() -> host.agent.welcomed(told)));
+        }
+    }
+
     /** Does what comes next, or, if it is to stand still here, does it first of all when it goes on. */
     private void standStill(Crash where, Runnable next) {
         if (crash != where) {

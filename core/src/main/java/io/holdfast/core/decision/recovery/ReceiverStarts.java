@@ -21,6 +21,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.volumes.Volume;
@@ -89,10 +90,7 @@ final class ReceiverStarts {
     void start(List<Vm> due) {
         WritesInFlight.tick(turn);
         for (Vm vm : due) {
-            if (pauses(vm.id())
-                    || WritesInFlight.possible(turn, vm.id())
-                    || FileLocks.hold(turn, vm.id())
-                    || UnfinishedDisks.why(turn, unfinished, vm) != null) {
+            if (pauses(vm.id()) || WritesInFlight.possible(turn, vm.id())) {
                 continue;
             }
             List<HostId> hosts = hostsFor(vm);
@@ -131,6 +129,12 @@ final class ReceiverStarts {
         }
         if (onStrangers.get(vm.id()) instanceof HostId stranger) {
             return Message.WAIT_ON_STRANGER.asArgument(stranger.value());
+        }
+        if (FileLocks.hold(turn, vm.id())) {
+            return Message.WAIT_FILE_LOCKS.asArgument();
+        }
+        if (UnfinishedDisks.why(turn, unfinished, vm) instanceof Waiting why) {
+            return why.reason().message().asArgument(why.arguments());
         }
         if (hosts.isEmpty()) {
             return Phrase.REPLICA_NO_HOST.asArgument();

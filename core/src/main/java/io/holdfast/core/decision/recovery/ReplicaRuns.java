@@ -19,6 +19,8 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,12 +49,13 @@ public final class ReplicaRuns {
         }
         Vm vm = turn.vm(id);
         if (!(vm.part().workOf(live.run()) instanceof Replica.Work work)) {
-            return DiskWork.of(turn, id).isEmpty();
+            return !turn.stored().inDiskWork(id);
         }
         boolean hostLeaves =
                 turn.goingDown(live.host()) || turn.host(live.host()).admin() == AdminState.MAINTENANCE;
         return !work.equals(wanted(turn, vm))
                 || !vm.part().nextDisks().isEmpty()
+                || turn.stored().inDiskWork(id)
                 || (hostLeaves && !work.settle() && !turn.haFrozen());
     }
 
@@ -68,7 +71,7 @@ public final class ReplicaRuns {
         for (Vm vm : turn.stored().replicated().values()) {
             if (vm.onStandby()) {
                 tend(turn, vm.id());
-                if (turn.live(vm.id()) == null && wanted(turn, vm) != null) {
+                if (turn.live(vm.id()) == null && wanted(turn, vm) != null && !turn.recoveries.containsKey(vm.id())) {
                     due.add(turn.vm(vm.id()));
                 }
             }
@@ -80,11 +83,7 @@ public final class ReplicaRuns {
 
     /** Ends what must not run of a replica. A pause of HA does not hold that back: the peer runs the VM. */
     public static void tend(StepDraft turn, VmId id) {
-        if (turn.vm(id).requested() != RequestedState.STOPPED
-                && DiskWork.of(turn, id).isEmpty()) {
-            turn.put(turn.vm(id).withRequested(RequestedState.STOPPED));
-            RunEnds.drop(turn, id, Message.WAIT_NOT_AT_HOME);
-        }
+        followDiskWork(turn, turn.vm(id));
         Suspensions.shelve(turn, id);
         Vm vm = turn.vm(id);
         Placement live = turn.live(id);
@@ -102,6 +101,24 @@ public final class ReplicaRuns {
                 && its.verdict() != null
                 && vm.part().work() != null) {
             explain(turn, vm, Message.WAIT_NO_PROOF.asArgument(turn.name(live.host())));
+        }
+    }
+
+    /**
+     * A replica is STARTED only for work on its snapshots. Its receiver makes way for that, but a failover does not.
+     */
+    private static void followDiskWork(StepDraft turn, Vm vm) {
+        if (vm.part().role() == Replica.Role.SETTLING) {
+            DiskWork.dropped(turn, vm.id());
+        }
+        boolean works = turn.stored().inDiskWork(vm.id());
+        if (!works && vm.requested() != RequestedState.STOPPED) {
+            turn.put(vm.withRequested(RequestedState.STOPPED));
+            RunEnds.drop(turn, vm.id(), Message.WAIT_NOT_AT_HOME);
+        } else if (works && turn.live(vm.id()) == null && !turn.recoveries.containsKey(vm.id())) {
+            turn.put(vm.withRequested(RequestedState.STARTED));
+            Recoveries.begin(turn, Recovery.begin(vm.id(), null, Stage.ISOLATED, null, turn.wall()), turn.haFrozen());
+            turn.planDue = true;
         }
     }
 

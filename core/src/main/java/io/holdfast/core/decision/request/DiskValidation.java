@@ -238,6 +238,8 @@ final class DiskValidation {
         for (Vm other : turn.vms().values()) {
             if (!other.id().equals(vm.id())
                     && DrillCopy.is(other) == DrillCopy.is(vm)
+                    && !other.standsByApartFrom(vm)
+                    && !vm.standsByApartFrom(other)
                     && other.nics().stream().anyMatch(nic -> mac.equals(NetworkAddress.mac(nic.mac())))) {
                 return other;
             }

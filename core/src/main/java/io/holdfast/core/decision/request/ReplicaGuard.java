@@ -6,6 +6,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.SharedVolumes;
+import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
@@ -67,7 +68,10 @@ public final class ReplicaGuard {
 
     private static boolean allowed(StepDraft turn, Vm vm, Request request) {
         return switch (request) {
-            case Request.AddSnapshot _, Request.DeleteSnapshot _ -> !torn(vm) && turn.live(vm.id()) == null;
+            case Request.DeleteSnapshot _ ->
+                vm.part().role() != Replica.Role.SETTLING
+                        && (turn.live(vm.id()) == null || DiskWork.underWay(turn, vm.id()));
+            case Request.AddSnapshot _ -> !torn(vm) && turn.live(vm.id()) == null;
             case Request.RemoveVm _, Request.StopVm _ -> turn.cluster().homeOf(vm) == null;
             case Request.ChangeVm(Vm asked) -> undescribed(asked).equals(undescribed(vm));
             case Request.DescribeSnapshot _,

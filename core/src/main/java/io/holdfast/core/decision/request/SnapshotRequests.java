@@ -272,7 +272,7 @@ final class SnapshotRequests {
 
     private static void begin(StepDraft turn, Vm vm, Snapshot snapshot, Snapshot.Stage stage) {
         boolean off = turn.live(vm.id()) == null;
-        turn.change(new Change.PutSnapshot(snapshot.to(stage, off)));
+        turn.change(new Change.PutSnapshot(snapshot.to(stage, off || vm.onStandby())));
         if (off) {
             VmRequests.workOnDisks(turn, vm);
         }
