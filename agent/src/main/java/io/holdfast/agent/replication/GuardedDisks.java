@@ -55,6 +55,9 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
             options.addProperty("read-only", disk.getReadOnly());
             options.addProperty("discard", driver(disk).abilities().discards() ? "unmap" : "ignore");
             if (qcow2(disk)) {
+                // A hole that a killed receiver punches into a file could erase what the next one has written there.
+                options.addProperty(
+                        "pass-discard-snapshot", driver(disk).abilities().discards());
                 options.addProperty("cache-size", MetadataCache.bytes(disk.getSizeBytes()));
             }
             daemon.add(node(disk.getDiskId()), options, driver(disk));
