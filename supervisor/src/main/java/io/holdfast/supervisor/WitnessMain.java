@@ -30,7 +30,7 @@ final class WitnessMain {
         }
         // Connections that a broken link has left behind must not fill the small heap.
         System.setProperty("sun.net.httpserver.maxReqTime", "10");
-        System.setProperty("sun.net.httpserver.maxReqHeaderSize", "4096");
+        System.setProperty("sun.net.httpserver.maxReqHeaderSize", "8192");
         System.setProperty("jdk.httpserver.maxConnections", "600");
         try (SiteWitness witness = new SiteWitness(state, listen, System::nanoTime, LOG::info)) {
             LOG.info("the site witness listens on port {}; its code is in {}", witness.port(), state.resolve("code"));

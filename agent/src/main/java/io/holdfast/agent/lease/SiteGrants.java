@@ -63,7 +63,7 @@ final class SiteGrants {
     /** Sees to it that both givers are asked, for as long as an order names them. */
     void fetch(SiteLeaseOrder order) {
         for (Giver giver : List.of(Giver.of(order, false), Giver.of(order, true))) {
-            if (dialled.add(giver)) {
+            if (!giver.url.isEmpty() && dialled.add(giver)) {
                 Thread.ofPlatform().daemon().name("site-grants").start(() -> {
                     try {
                         while (renew(giver)) {

@@ -162,6 +162,15 @@ public final class SiteGuard {
         return known ? null : "this host does not hold the site lease of the VM yet";
     }
 
+    /** The leases under which no guest can begin here now. Waits for nothing. */
+    public List<String> lacking() {
+        return orders.values().stream()
+                .filter(order ->
+                        !fresh(order, grants.of(name(order))) || !unfit(order).isEmpty())
+                .map(SiteGuard::name)
+                .toList();
+    }
+
     /** Tells the keeper until when the runs of this status may go on. Waits for nothing. */
     public void addTo(AgentStatus.Builder status) {
         orders.forEach((name, order) -> {

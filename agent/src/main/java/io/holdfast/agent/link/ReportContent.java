@@ -51,6 +51,7 @@ public final class ReportContent {
 
     public static void addLeases(Report.Builder report, Leases leases, DatastoreSpace space, SlotReports slots) {
         space.look();
+        report.getNetworkingBuilder().addAllWithoutSiteLease(leases.sites().lacking());
         leases.profile().ifPresent(report::setLeaseProfile);
         Map<String, List<Observation>> seen = new TreeMap<>();
         for (DatastoreLease lease : leases.all()) {

@@ -11,11 +11,9 @@ import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.Watchdog;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +38,7 @@ class SiteGuardTest {
     Path folder;
 
     private final AtomicLong now = new AtomicLong(100 * SECOND);
-    private final List<String> living = new ArrayList<>(List.of("vm", "other"));
+
     private StatusBoard board;
     private SiteGuard guard;
 
@@ -53,13 +51,6 @@ class SiteGuardTest {
                         "shop/1",
                         SiteLegs.newBuilder().setWitnessNanos(now.get()).build()));
         guard = loaded();
-    }
-
-    @AfterEach
-    void endItsThreads() {
-        living.clear();
-        post();
-        guard.take(List.of());
     }
 
     private SiteGuard loaded() throws IOException {
@@ -76,7 +67,7 @@ class SiteGuardTest {
 
     private Map<String, Long> post() {
         AgentStatus.Builder status = AgentStatus.newBuilder();
-        living.forEach(vm -> status.addRunsBuilder().setVmId(vm).setRun(1));
+        List.of("vm", "other").forEach(vm -> status.addRunsBuilder().setVmId(vm).setRun(1));
         guard.addTo(status);
         board.post(status);
         return board.agent().getSiteLeaseUntilNanosMap();
@@ -110,7 +101,9 @@ class SiteGuardTest {
         guard.take(List.of(ORDER));
         assertThat(guard.obstacle(START)).isNull();
         assertThat(guard.obstacle(START.toBuilder().setSiteHome(3).build())).contains("yet");
+        assertThat(guard.lacking()).isEmpty();
         keeper(false, 3000);
+        assertThat(guard.lacking()).containsExactly("shop/1");
         assertThat(guard.obstacle(START)).contains("too old");
         keeper(true, 0);
         assertThat(guard.obstacle(START)).contains("watchdog");

@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address from which the host reaches its managers; empty: unknown
  * @param peers the few whose addresses it tries
+ * @param withoutSiteLease PLAN/HOME of each site lease under which it would refuse a guest
  */
-public record Networking(List<BridgeStatus> bridges, List<TapStatus> taps, String address, List<PeerReach> peers) {
+public record Networking(
+        List<BridgeStatus> bridges,
+        List<TapStatus> taps,
+        String address,
+        List<PeerReach> peers,
+        List<String> withoutSiteLease) {
     /** Of an older agent. */
     public static final Networking UNKNOWN = new Networking(List.of(), List.of(), "", List.of());
 
@@ -19,6 +25,11 @@ public record Networking(List<BridgeStatus> bridges, List<TapStatus> taps, Strin
         bridges = List.copyOf(bridges);
         taps = List.copyOf(taps);
         peers = List.copyOf(peers);
+        withoutSiteLease = List.copyOf(withoutSiteLease);
+    }
+
+    public Networking(List<BridgeStatus> bridges, List<TapStatus> taps, String address, List<PeerReach> peers) {
+        this(bridges, taps, address, peers, List.of());
     }
 
     /** Null: not told. */

@@ -327,6 +327,7 @@ public enum Message implements Wording {
             "it is frozen with host {0} and starts when that is back; enable the host to start it elsewhere",
             "随主机 {0} 一起冻结，待主机恢复后启动；如需在其他主机上启动，请启用该主机"),
     WAIT_NOT_AT_HOME("this site is not its primary site", "本站点不是它的主站点"),
+    WAIT_NO_SITE_LEASE("host {0} does not hold the site lease", "主机 {0} 未持有站点租约"),
     WAIT_HOME_UNCONFIRMED("the peer site may have taken recovery plan {0} over", "对端站点可能已接管恢复计划 {0}"),
     WAIT_ON_STRANGER(
             "it runs on host {0}, which is not in the inventory; shut its guest down there",
@@ -513,6 +514,9 @@ public enum Message implements Wording {
             ERROR,
             "Host {0} has parked guests, because it lost both its storage and the manager. They go on when it has both again.",
             "主机 {0} 同时失去了存储和管理节点，已冻结其虚拟机。两者恢复后虚拟机将继续运行。"),
+    ALARM_SITE_LEG_LOST(WARNING, "The site lease of {0} has lost a leg. {1}", "{0} 的站点租约失去了一个授予方。{1}"),
+    ALARM_SITE_FROZEN(
+            ERROR, "Guests are frozen without their site lease: {0}, such as {1}.", "{0} 个客户机因失去站点租约而被冻结，例如 {1}。"),
     ALARM_STAYS_PARKED(ERROR, "{0} stays parked on host {1}: {2}.", "{0} 在主机 {1} 上仍处于冻结状态：{2}。"),
     ALARM_PARTITIONED(
             WARNING,

@@ -24,7 +24,8 @@ final class NetworkReports {
                 told.getPeersList().stream()
                         .map(peer ->
                                 new PeerReach(new HostId(peer.getHostId()), peer.getAddress(), peer.getSilentMillis()))
-                        .toList());
+                        .toList(),
+                told.getWithoutSiteLeaseList());
     }
 
     private static BridgeStatus bridge(io.holdfast.protocol.agent.BridgeStatus told) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -23,7 +24,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Carries {@link Question}s and their answers over HTTP, as <code>{"lines":"FIRST,SECOND"}</code>. */
+/** Carries {@link Question}s as <code>GET PATH?lines=A,B</code>, and their answers as <code>{"lines":"A,B"}</code>. */
 public final class LeaseWire {
     /** Of a manager, and of a site witness. */
     public static final String PATH = "/api/v1/site-grants";
@@ -41,7 +42,7 @@ public final class LeaseWire {
     public static List<String> ask(String url, List<String> lines) throws IOException {
         List<String> answers = new ArrayList<>();
         for (int from = 0; from < lines.size(); from += MOST_LINES) {
-            answers.addAll(post(url, lines.subList(from, Math.min(lines.size(), from + MOST_LINES))));
+            answers.addAll(get(url, lines.subList(from, Math.min(lines.size(), from + MOST_LINES))));
         }
         if (answers.size() != lines.size()) {
             throw new IOException("it gives no site leases");
@@ -49,14 +50,14 @@ public final class LeaseWire {
         return answers;
     }
 
-    /** The body of the answer to a request. */
-    public static byte[] answer(InputStream request, UnaryOperator<String> giver) throws IOException {
-        return body(lines(request).stream().map(giver).toList());
+    /** The answers to the lines of one request. */
+    public static String answer(String lines, UnaryOperator<String> giver) {
+        return split(lines).stream().map(giver).collect(Collectors.joining(","));
     }
 
-    private static List<String> post(String url, List<String> lines) throws IOException {
-        HttpURLConnection http =
-                (HttpURLConnection) URI.create(url).resolve(PATH).toURL().openConnection(Proxy.NO_PROXY);
+    private static List<String> get(String url, List<String> lines) throws IOException {
+        URI uri = URI.create(url + PATH + "?lines=" + String.join(",", lines).replace(' ', '+'));
+        HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         if (http instanceof HttpsURLConnection https) {
             https.setSSLSocketFactory(AnyServer.SOCKETS);
             https.setHostnameVerifier(AnyServer.NAMES);
@@ -64,15 +65,14 @@ public final class LeaseWire {
         http.setConnectTimeout(LIMIT_MILLIS);
         http.setReadTimeout(LIMIT_MILLIS);
         http.setInstanceFollowRedirects(false);
-        http.setRequestProperty("Content-Type", "application/json");
-        http.setDoOutput(true);
+        http.setRequestProperty("Accept", "application/json");
         try {
-            http.getOutputStream().write(body(lines));
             if (http.getResponseCode() != HttpURLConnection.HTTP_OK) {
                 throw new IOException("it answers with HTTP status " + http.getResponseCode());
             }
             try (InputStream answer = http.getInputStream()) {
-                return lines(answer);
+                Matcher found = BODY.matcher(new String(answer.readNBytes(MOST_BYTES), UTF_8));
+                return found.find() ? split(found.group(1)) : List.of();
             }
         } catch (IOException e) {
             http.disconnect();
@@ -80,13 +80,8 @@ public final class LeaseWire {
         }
     }
 
-    private static byte[] body(List<String> lines) {
-        return ("{\"lines\":\"" + String.join(",", lines) + "\"}").getBytes(UTF_8);
-    }
-
-    private static List<String> lines(InputStream body) throws IOException {
-        Matcher found = BODY.matcher(new String(body.readNBytes(MOST_BYTES), UTF_8));
-        return found.find() ? List.of(found.group(1).split(",", MOST_LINES)) : List.of();
+    private static List<String> split(String lines) {
+        return List.of(lines.split(",", MOST_LINES));
     }
 
     /** Each line has its seal, and holds no secret. So a console's new or expired certificate must cost no leg. */

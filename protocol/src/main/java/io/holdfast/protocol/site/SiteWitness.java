@@ -79,9 +79,13 @@ public final class SiteWitness implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             try {
-                byte[] body = LeaseWire.answer(
-                        exchange.getRequestBody(),
+                String lines = String.valueOf(exchange.getRequestURI().getQuery())
+                        .replaceFirst("^lines=", "")
+                        .replace('+', ' ');
+                String answers = LeaseWire.answer(
+                        lines,
                         line -> Question.answer(line, _ -> Optional.of(code), asked -> Optional.of(answer(asked))));
+                byte[] body = ("{\"lines\":\"" + answers + "\"}").getBytes(UTF_8);
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
                 exchange.getResponseBody().write(body);
             } catch (UncheckedIOException e) {

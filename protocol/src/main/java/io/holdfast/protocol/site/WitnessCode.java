@@ -4,10 +4,12 @@ import java.util.HexFormat;
 
 /** The secret of a site witness. The managers of both sites have it. Hosts get a key that only fetches grants. */
 public record WitnessCode(String text) {
+    public static final String FORM = "[0-9a-f]{40}";
+
     private static final int BYTES = 20;
 
     public WitnessCode {
-        if (!text.matches("[0-9a-f]{40}")) {
+        if (!text.matches(FORM)) {
             throw new IllegalArgumentException("the code of a site witness has 40 hexadecimal digits");
         }
     }

@@ -5,6 +5,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.StepView;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Replica;
@@ -44,6 +45,14 @@ public final class HomeGuard {
                 && state.facts().keySet().stream()
                         .allMatch(host -> state.health().get(host) instanceof HostHealth its
                                 && (its.reporting() || its.suspicion() != null));
+    }
+
+    /** The host says that it would refuse this guest for want of its site lease. */
+    static boolean lacksSiteLease(HostHealth host, Vm vm) {
+        return vm.replica() instanceof Replica part
+                && part.witnessed()
+                && host.report() instanceof Report report
+                && report.hardware().networking().withoutSiteLease().contains(part.plan() + "/" + part.home());
     }
 
     /** The hosts whose agents know neither replication nor site leases. */

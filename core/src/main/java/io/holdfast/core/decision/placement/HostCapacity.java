@@ -224,6 +224,9 @@ public final class HostCapacity {
         List<HostId> result = MachineVersions.lacking(turn.health.values(), vm.hardware());
         if ((vm.replica() instanceof Replica part && part.witnessed()) || DrillCopy.is(vm)) {
             result.addAll(HomeGuard.unaware(turn));
+            turn.health.values().stream()
+                    .filter(host -> HomeGuard.lacksSiteLease(host, vm))
+                    .forEach(host -> result.add(host.host()));
         }
         if (!vm.cpu().equals(CpuAllocation.USUAL)) {
             turn.health.keySet().stream()
@@ -244,6 +247,9 @@ public final class HostCapacity {
     public static Waiting whyTooOld(StepDraft turn, Vm vm, HostId host) {
         if (copies(turn).whyNot(vm, host) instanceof Waiting why) {
             return why;
+        }
+        if (HomeGuard.lacksSiteLease(turn.health(host), vm)) {
+            return new Waiting(Waiting.Reason.NO_SITE_LEASE, List.of(turn.name(host)));
         }
         return MachineVersions.lacks(turn.health(host), vm.hardware())
                 ? new Waiting(

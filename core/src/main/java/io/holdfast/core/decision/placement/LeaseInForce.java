@@ -1,5 +1,7 @@
 package io.holdfast.core.decision.placement;
 
+import io.holdfast.core.Now;
+import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.FormerLease;
 import io.holdfast.core.health.HostFacts;
@@ -43,6 +45,16 @@ public final class LeaseInForce {
         return real > lease.watchdogMillis() && real <= SLOWEST_MEASURED_MILLIS
                 ? lease.withWatchdog((int) real)
                 : lease;
+    }
+
+    /** K + W of this host, with what was measured. The highest number stands for a watchdog that never resets. */
+    public static int resetMillis(State state, HostId host) {
+        StepDraft turn = new StepDraft(state, new Now(1, 1));
+        Qualification measured = measured(turn, host);
+        int reported = turn.facts().get(host) instanceof HostFacts facts ? facts.watchdogTimeoutMillis() : 0;
+        return measured.watchdogResetMillis() == Qualification.NEVER
+                ? Integer.MAX_VALUE
+                : Math.clamp(of(turn, host).killMillis() + measured.realWatchdogMillis(reported), 0, Integer.MAX_VALUE);
     }
 
     /** What was measured of the machine that is this host now. */
