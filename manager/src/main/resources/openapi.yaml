@@ -3247,6 +3247,38 @@ paths:
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/SealedMessage'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /site-grants:
+    get:
+      operationId: askSiteGrants
+      x-role: open
+      security: []
+      summary: For the hosts of a peer site, which renew their site leases. Each line is sealed with a key of the site witness.
+      parameters: [{name: lines, in: query, schema: {type: string}}]
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/SiteGrants'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /peer-sites/{site}/witness:
+    parameters: [{name: site, in: path, required: true, schema: {type: string}}]
+    put:
+      operationId: putSiteWitness
+      x-role: administrator
+      summary: Set the witness at a third site. It is tried at once. Both sites need the same one.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SiteWitnessChange'}
+            example: {address: '127.0.0.1:1', code: 0123456789abcdef0123456789abcdef01234567}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/SiteWitness'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteSiteWitness
+      x-role: administrator
+      summary: Forget a site witness on which no recovery plan counts
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
   /peer-sites:
     get:
       operationId: listPeerSites
@@ -3943,6 +3975,20 @@ components:
         sizeBytes: {type: integer, format: int64}
         thisSite: {type: boolean}
     SealedMessage: {type: object, required: [sealed], properties: {sealed: {type: string}}}
+    SiteGrants: {type: object, required: [lines], properties: {lines: {type: string}}}
+    SiteWitnessChange:
+      type: object
+      required: [address]
+      properties:
+        address: {type: string, description: 'As managers and hosts reach it. Default port: 7440'}
+        code: {type: string, description: 'From its file /var/lib/holdfast-witness/code. Default: the present one'}
+    SiteWitness:
+      type: object
+      required: [address, reachable, problem]
+      properties:
+        address: {type: string}
+        reachable: {type: boolean, description: From this manager}
+        problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
     PeerSiteChange:
       type: object
       description: What is left out stays
@@ -3962,6 +4008,7 @@ components:
         subnet: {type: string}
         bytesPerSecond: {type: integer, format: int64}
         state: {type: string, enum: [pairing, connected, unreachable]}
+        witness: {$ref: '#/components/schemas/SiteWitness'}
         version: {type: string, description: 'Of its Holdfast. Empty: not known'}
         heardAt: {type: [string, 'null'], format: date-time}
         problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}

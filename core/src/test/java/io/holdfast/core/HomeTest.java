@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.network.Networking;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.volumes.Definitions;
@@ -59,6 +60,18 @@ class HomeTest {
         assertThat(PlanSite.work(world.sent(Command.StartVm.class).getLast()))
                 .isEqualTo(new Replica.Work(2, "last", false, ""));
         assertThat(site.refusal(new SiteRequest.SetLeaving(PLAN, 1, false))).contains("PLAN_MOVED");
+    }
+
+    @Test
+    void aWitnessedGuestGoesOnlyToAHostWithTheSiteLease() {
+        site.done(new SiteRequest.SetWitnessed(PLAN, 1, true));
+        var without = world.placement(1).host();
+        Networking told = new Networking(List.of(), List.of(), "", List.of(), List.of(PLAN + "/1"));
+        world.told = (host, report) -> host.equals(without) ? Told.networking(report, told) : report;
+        world.run(1000);
+        site.host().end(VM, EndCause.CRASHED);
+        world.until(60_000, () -> world.placement(1).run() == 2);
+        assertThat(world.placement(1).host()).isNotEqualTo(without);
     }
 
     @Test

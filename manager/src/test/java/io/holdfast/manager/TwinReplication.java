@@ -10,6 +10,8 @@ import io.holdfast.protocol.agent.Replicate;
 import io.holdfast.protocol.agent.ReplicationStatus;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.agent.Sending;
+import io.holdfast.protocol.agent.SiteLeaseOrder;
+import io.holdfast.protocol.agent.SiteLeaseStatus;
 import io.holdfast.protocol.agent.SiteLink;
 import io.holdfast.protocol.agent.StartVm;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +34,13 @@ final class TwinReplication {
     final List<StartVm> guests = new CopyOnWriteArrayList<>();
     /** The start of each run of a replica. */
     final List<ReceiveReplica> works = new CopyOnWriteArrayList<>();
+
+    /** The last order for each site lease, by its home's number. */
+    final Map<Long, SiteLeaseOrder> siteLeases = new ConcurrentHashMap<>();
+    /** Is merged into what each host says of its site leases. */
+    volatile SiteLeaseStatus leaseTrouble = SiteLeaseStatus.getDefaultInstance();
+
+    private final Map<TwinRuns, Map<Long, SiteLeaseOrder>> held = new HashMap<>();
 
     /** By the replica's id. */
     private final Map<String, Journal> journals = new HashMap<>();
@@ -135,6 +145,18 @@ final class TwinReplication {
 
     synchronized ReplicationStatus.Builder order(Replicate order, TwinRuns host, Now now) {
         ReplicationStatus.Builder status = ReplicationStatus.newBuilder();
+        Map<Long, SiteLeaseOrder> leases = held.computeIfAbsent(host, _ -> new HashMap<>());
+        leases.values().removeIf(lease -> lease.getVmIdsList().stream().noneMatch(host.running::containsKey));
+        for (SiteLeaseOrder lease : order.getSiteLeasesList()) {
+            leases.put(lease.getHome(), lease);
+            siteLeases.put(lease.getHome(), lease);
+        }
+        leases.values()
+                .forEach(lease -> status.addSiteLeasesBuilder()
+                        .setPlan(lease.getPlan())
+                        .setHome(lease.getHome())
+                        .setEdition(order.getSiteLeasesList().contains(lease) ? lease.getEdition() : 0)
+                        .mergeFrom(leaseTrouble));
         for (Receiving taking : order.getReceivingsList()) {
             if (journals.get(taking.getVmId()) instanceof Journal journal
                     && host.runs(taking.getVmId(), journal.run.getVm().getRun())) {

@@ -125,7 +125,10 @@ public final class Permissions {
             viewer            GET    /peer-sites
             administrator     PUT    /peer-sites/{site}                                       one
             administrator     DELETE /peer-sites/{site}                                       one
+            administrator     PUT    /peer-sites/{site}/witness                               one
+            administrator     DELETE /peer-sites/{site}/witness                               one
             open              GET    /site-link
+            open              GET    /site-grants
             viewer            GET    /receivers
             viewer            GET    /receivers/{receiver}
             administrator     PUT    /receivers/{receiver}                                    one

@@ -49,17 +49,21 @@ final class HostOrders {
     private static final Duration ANSWER = Duration.ofSeconds(5);
 
     private final Sites sites;
+    private final PrimaryLeases leases;
     private final Jobs<HostId> calls;
     /** The last order that each host has taken. */
     private final Map<HostId, Sights.Seen<Replicate>> taken = new ConcurrentHashMap<>();
 
-    HostOrders(Sites sites) {
+    HostOrders(Sites sites, PrimaryLeases leases) {
         this.sites = sites;
+        this.leases = leases;
         calls = sites.frame().workers().jobs("replication-order");
     }
 
     void give() {
-        if (sites.records().peers().isEmpty() && taken.values().stream().allMatch(last -> idle(last.value()))) {
+        if (sites.records().peers().isEmpty()
+                && sites.records().all(SiteRecords.PLEDGE).isEmpty()
+                && taken.values().stream().allMatch(last -> idle(last.value()))) {
             return;
         }
         Map<HostId, Replicate.Builder> orders = new HashMap<>();
@@ -75,7 +79,9 @@ final class HostOrders {
         sites.records().peers().forEach(peer -> link(peer, orders.values(), members));
         for (State state : sites.frame().clusters().states()) {
             for (Host host : state.stored().old() ? List.<Host>of() : HostCalls.connected(state)) {
-                Replicate order = of.apply(host.id()).build();
+                Replicate order = of.apply(host.id())
+                        .addAllSiteLeases(leases.orders(state, host.id(), plans))
+                        .build();
                 if (replicates(state, host) && due(host, order)) {
                     calls.begin(host.id(), () -> call(state, host, order, members));
                 }
@@ -89,6 +95,7 @@ final class HostOrders {
 
     private boolean due(Host host, Replicate order) {
         return !(idle(order)
+                && leases.statuses(host.id()).findAny().isEmpty()
                 && taken.get(host.id()) instanceof Sights.Seen<Replicate> last
                 && idle(last.value())
                 && sites.sights().ageMillis(last) < IDLE_MILLIS);
@@ -221,6 +228,7 @@ final class HostOrders {
         switch (sites.frame().calls().work(state, host, command, ANSWER)) {
             case HostCalls.Work.Done done -> {
                 taken.put(host.id(), new Sights.Seen<>(order, askedNanos));
+                leases.learn(host.id(), done.result().getReplication().getSiteLeasesList(), askedNanos);
                 learn(order, done.result().getReplication(), members, askedNanos);
             }
             case HostCalls.Work.Failed failed ->

@@ -19,7 +19,7 @@ import io.holdfast.protocol.peersite.SwitchOverWord;
 import io.holdfast.protocol.peersite.VmWord;
 
 /** What this site answers a peer site. */
-record OwnWord(Sites sites, String version) {
+record OwnWord(Sites sites, SiteLeases leases, String version) {
     private static final int SWITCH_OVERS = 3;
 
     SiteWord.Builder to(PeerSite peer, SiteQuestion question) {
@@ -59,6 +59,7 @@ record OwnWord(Sites sites, String version) {
                 .setSure(HomeGuard.mayTell(plan.state())
                         && !(sites.records().moving(plan.id()) instanceof PlanRun moving
                                 && moving.kind() == PlanRun.Kind.FAILOVER))
+                .setLease(leases.word(plan))
                 .setNoRoom(SiteText.told(sites.sights().trouble(Sights.aboutRoom(plan))));
         if (plan.home().here()) {
             word.setSettings(plan.stored().told().putAllServices(CarriedServices.of(plan.state(), plan.members())));

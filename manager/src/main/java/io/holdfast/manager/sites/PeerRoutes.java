@@ -19,7 +19,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, shows and forgets peer sites. */
-record PeerRoutes(Sites sites) {
+record PeerRoutes(Sites sites, WitnessLine witnesses) {
     private static final String SITE = "/peer-sites/{site}";
     private static final String ADDRESS = "https://10.2.0.10:7480";
     private static final long LEAST_BYTES_PER_SECOND = 10_000;
@@ -107,6 +107,7 @@ record PeerRoutes(Sites sites) {
                 throw SiteText.PEER_IN_USE.refusal(name, plan.name());
             }
         }
+        sites.records().put(SiteRecords.WITNESS, name, null);
         sites.records().put(SiteRecords.PEER, name, null);
         sites.sights().forgetPeer(name);
         context.status(204);
@@ -123,6 +124,7 @@ record PeerRoutes(Sites sites) {
                 .bytesPerSecond(peer.bytesPerSecond())
                 .state(connected ? "connected" : peer.pairing().paired() ? "unreachable" : "pairing")
                 .version(heard == null ? "" : heard.value().getVersion())
+                .witness(witnesses.view(peer.name()))
                 .heardAt(
                         heard == null
                                 ? null

@@ -76,6 +76,7 @@ record PlanView(Sites sites, SiteLeases leases) {
         return Stream.of(
                         ofPeer(sights, plan),
                         sights.trouble(plan.id()),
+                        sights.trouble(SiteLeases.subject(plan)),
                         plan.home().here()
                                 ? SiteText.heard(sights.word(plan).getNoRoom())
                                 : sights.trouble(Sights.aboutRoom(plan)),

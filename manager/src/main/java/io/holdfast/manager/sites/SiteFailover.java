@@ -63,7 +63,6 @@ final class SiteFailover implements PlanRuns.Course {
             if (PlanStart.passes(refused)) {
                 throw refused;
             }
-            leases.abandon(plan);
             return run.ended(Words.of(refused));
         }
     }

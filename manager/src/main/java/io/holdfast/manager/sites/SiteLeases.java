@@ -1,21 +1,155 @@
 package io.holdfast.manager.sites;
 
-/** The proof of a failover: the site lease of the primary has expired. */
-record SiteLeases(Sites sites) {
+import io.holdfast.core.State;
+import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.decision.placement.HomeGuard;
+import io.holdfast.core.text.Message;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.work.Jobs;
+import io.holdfast.manager.work.StandingAlarms;
+import io.holdfast.protocol.peersite.LeaseWord;
+import io.holdfast.protocol.site.Pledge;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The proof of a failover: the site lease of the primary has expired (safety argument, "Two sites"). */
+final class SiteLeases {
+    /** A host that has just heard of the lease has no leg yet. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    final WitnessLine witnesses;
+    final PrimaryLeases primary;
+    final StandbyGrants standby;
+
+    private final Sites sites;
+    private final Jobs<String> tellers;
+    private final StandingAlarms legs;
+    private final StandingAlarms frozen;
+    private final Map<String, Long> legLostNanos = new HashMap<>();
+
+    SiteLeases(Sites sites) {
+        this.sites = sites;
+        witnesses = new WitnessLine(sites);
+        primary = new PrimaryLeases(sites, witnesses);
+        standby = new StandbyGrants(sites, witnesses);
+        tellers = sites.frame().workers().jobs("site-witness");
+        legs = sites.frame().alarms().standing();
+        frozen = sites.frame().alarms().standing();
+    }
+
     /** Whether a failover of this plan could have that proof. */
     boolean canProve(Plan plan) {
-        return false;
+        Pledge pledge = primary.pledge(plan);
+        return witnesses.problem(plan.peer()) == null
+                && (plan.home().here()
+                        ? !pledge.promised().isEmpty()
+                                && pledge.promised().size() == plan.members().size()
+                                && primary.heard(plan) == pledge.serial()
+                        : standby.covers(plan));
     }
 
     /**
-     * Is repeated until the proof stands.
+     * Is repeated until the proof stands. The lease is granted again when the failover ends without a new home.
      *
      * @throws ProblemException there will be none
      */
     boolean seek(Plan plan) {
-        throw SiteText.NO_PROOF.refusal(plan.peer());
+        return standby.seek(plan);
     }
 
-    /** The failover has ended, and has not raised the home. */
-    void abandon(Plan plan) {}
+    LeaseWord.Builder word(Plan plan) {
+        LeaseWord.Builder word = LeaseWord.newBuilder().setWitness(witnesses.fingerprint(plan.peer()));
+        Pledge pledge = primary.pledge(plan);
+        return plan.home().here()
+                ? word.setSerial(pledge.serial())
+                        .addAllPromised(
+                                pledge.promised().stream().map(Lineage::of).toList())
+                : word.setSerial(standby.reliance(plan).serial());
+    }
+
+    /** Whether guests or a proof hang on the present witness. */
+    boolean inForce(Plan plan) {
+        return !primary.pledge(plan).bound().isEmpty()
+                || !standby.reliance(plan).promised().isEmpty();
+    }
+
+    static String subject(Plan plan) {
+        return Sights.aboutVm(plan, "witness");
+    }
+
+    void step() {
+        if (!sites.leads()) {
+            watch(List.of(), List.of());
+            return;
+        }
+        sites.records().alone(() -> sites.attempt("site-leases", primary::releaseRemoved));
+        for (Plan plan : sites.plans()) {
+            sites.attempt(subject(plan), () -> sites.records().alone(() -> keep(plan.id())));
+        }
+        sites.records()
+                .all(SiteRecords.WITNESS)
+                .forEach((peer, witness) -> tellers.begin(
+                        peer,
+                        () -> witnesses.tell(
+                                peer,
+                                witness,
+                                sites.plans().stream()
+                                        .filter(plan -> plan.peer().equals(peer))
+                                        .collect(Collectors.toMap(
+                                                Plan::id,
+                                                plan -> standby.reliance(plan).standing())))));
+        watch(sites.plans(), sites.frame().clusters().states());
+    }
+
+    /** @throws ProblemException the plan is not as its setting says */
+    private void keep(String id) {
+        boolean failsOver = sites.records().moving(id) instanceof PlanRun run && run.kind() == PlanRun.Kind.FAILOVER;
+        if (!(sites.plan(id) instanceof Plan plan) || !HomeGuard.mayTell(plan.state())) {
+            return;
+        }
+        if (plan.home().here()) {
+            primary.keep(plan);
+        } else {
+            sites.records().put(SiteRecords.PLEDGE, id, null);
+            standby.keep(plan, failsOver);
+        }
+        if (plan.stored().witness()) {
+            if ((plan.home().here() ? primary.obstacle(plan) : witnesses.problem(plan.peer())) instanceof Words why) {
+                throw SiteText.refusalWith(409, why);
+            }
+            if (!canProve(plan)) {
+                throw SiteText.UNGUARDED.refusal();
+            }
+        } else if (inForce(plan)) {
+            throw SiteText.STILL_GUARDED.refusal(plan.peer());
+        }
+    }
+
+    private void watch(List<Plan> plans, Collection<State> states) {
+        long now = sites.frame().workers().nanos();
+        Set<String> lame = new HashSet<>();
+        for (Plan plan : plans) {
+            if (plan.home().witnessed() && primary.lostLeg(plan) instanceof Words why) {
+                lame.add(plan.name());
+                if (now - legLostNanos.computeIfAbsent(plan.name(), _ -> now) >= PATIENCE_NANOS) {
+                    legs.raise(Message.ALARM_SITE_LEG_LOST, plan.name(), List.of(plan.name(), why.asArgument()));
+                }
+            }
+        }
+        legLostNanos.keySet().retainAll(lame);
+        legs.clearExcept(lame);
+        List<String> vms =
+                states.stream().flatMap(state -> primary.frozen(state).stream()).toList();
+        if (vms.isEmpty()) {
+            frozen.clear("site-lease");
+        } else {
+            frozen.raise(Message.ALARM_SITE_FROZEN, "site-lease", List.of(String.valueOf(vms.size()), vms.getFirst()));
+        }
+    }
 }

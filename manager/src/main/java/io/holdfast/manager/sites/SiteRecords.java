@@ -5,6 +5,8 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.records.Records;
+import io.holdfast.protocol.site.Pledge;
+import io.holdfast.protocol.site.Reliance;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -18,11 +20,17 @@ final class SiteRecords {
     static final RecordKind<SitePlan> PLAN = new RecordKind<>("site-plan", SitePlan.class);
     static final RecordKind<PlanRun> RUN = new RecordKind<>("site-run", PlanRun.class);
     static final RecordKind<Definitions.Kept> DEFINITION = new RecordKind<>("site-definition", Definitions.Kept.class);
+    static final RecordKind<PeerWitness> WITNESS = new RecordKind<>("site-witness", PeerWitness.class);
+    static final RecordKind<Pledge> PLEDGE = new RecordKind<>("site-pledge", Pledge.class);
+    static final RecordKind<Reliance> RELIANCE = new RecordKind<>("site-reliance", Reliance.class);
 
     private final Records records;
 
     SiteRecords(Frame frame) {
-        records = new Records(frame.ledger(), frame.leadership()::epoch, List.of(PEER, PLAN, RUN, DEFINITION));
+        records = new Records(
+                frame.ledger(),
+                frame.leadership()::epoch,
+                List.of(PEER, PLAN, RUN, DEFINITION, WITNESS, PLEDGE, RELIANCE));
     }
 
     /** See {@link Records#current}. */

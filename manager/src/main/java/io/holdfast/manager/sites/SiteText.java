@@ -77,6 +77,31 @@ enum SiteText {
     NO_PROOF(
             "Nothing proves that {0} has stopped. Make sure that its VMs are off and stay off, and order the failover without a proof.",
             "没有任何证据表明 {0} 已停止。请确保其虚拟机已关闭且不会再启动，然后在无证据的情况下执行故障切换。"),
+    NO_WITNESS("The peer site {0} has no site witness here. Set one.", "本站点未给对端站点 {0} 设置站点见证。请先设置。"),
+    WITNESS_FAILS(
+            "The site witness at {0} can't be used: {1}. Check its address, its code and the link.",
+            "无法使用位于 {0} 的站点见证：{1}。请检查其地址、见证码和链路。"),
+    WITNESS_UNHEARD("The site witness has not been heard lately.", "最近没有收到站点见证的消息。"),
+    OTHER_WITNESS(
+            "{0} has another site witness, or none. Give both sites the same code.",
+            "{0} 使用另一个站点见证，或尚未设置。请在两个站点使用同一见证码。"),
+    WITNESS_IN_USE(
+            "The plan {0} counts on the present site witness. Switch its witness off first.",
+            "计划 {0} 依赖当前的站点见证。请先在该计划中关闭站点见证。"),
+    HOST_WITHOUT_LEASE(
+            "Host {0} does not tell of its site lease. If that lasts, upgrade its agent.",
+            "主机 {0} 未报告其站点租约。如果情况持续，请升级其代理。"),
+    NO_WITNESS_LEG("Host {0} gets no grant from the site witness: {1}", "主机 {0} 未获得站点见证的授予：{1}"),
+    NO_STANDBY_LEG(
+            "Host {0} gets no grant from the console address of the standby site: {1}", "主机 {0} 未能从备站点的控制台地址获得授予：{1}"),
+    UNGUARDED(
+            "Not all VMs are under the site lease yet, so a failover has no proof. Look at the hosts of the primary site.",
+            "尚有虚拟机不受站点租约约束，故障切换无法获得证据。请检查主站点的主机。"),
+    STILL_GUARDED(
+            "The site lease stays in force until {0} has heard that it is switched off.", "在 {0} 得知站点租约已关闭之前，该租约仍然有效。"),
+    STILL_RENEWS(
+            "Hosts of {0} still reach the site witness, so their guests may run. Mend the link, or switch those hosts off.",
+            "{0} 的主机仍能连接站点见证，其客户机可能仍在运行。请修复链路，或关闭这些主机。"),
     OVERTAKEN("A failover has come in between. Look where the VMs run.", "期间发生了故障切换。请查看虚拟机现在的运行位置。"),
     ORDER_OLD("The order has waited too long. Give it again, if it still holds.", "该指令等待过久。如仍需执行，请重新下达。"),
     NOT_DOWN(

@@ -33,16 +33,18 @@ public final class SitesFeature {
         runs.add(TaskKind.SITE_SWITCH_OVER, PlanRun.Kind.SWITCH_OVER, _ -> switchOver(sites));
         runs.add(TaskKind.SITE_FAILOVER, PlanRun.Kind.FAILOVER, options -> new SiteFailover(sites, leases, options));
         PeerLine line = new PeerLine(sites);
-        OwnWord word = new OwnWord(sites, version);
+        OwnWord word = new OwnWord(sites, leases, version);
         RpoWatch watch = new RpoWatch(sites);
         readiness.judgeBy(watch::readiness);
         start(
                 sites,
                 new PeerExchange(sites, line, runs, isBackupPlan),
                 new PlanKeeper(sites, volumes),
-                new HostOrders(sites),
+                new HostOrders(sites, leases.primary),
                 watch);
-        frame.serve(new PeerRoutes(sites).routes());
+        frame.workers().every("site-leases", PAUSE, leases::step);
+        frame.serve(new PeerRoutes(sites, leases.witnesses).routes());
+        frame.serve(new WitnessRoutes(sites, leases).routes());
         PlanRoutes orders = new PlanRoutes(sites, runs, leases);
         frame.serve(orders.routes());
         ReplicaDrills.add(orders, readiness);

@@ -49,6 +49,7 @@ public final class LiveTargets {
         }
         if (MachineVersions.lacks(turn.health(target), vm.hardware())
                 || HostCapacity.ignoresShares(turn, vm, target)
+                || HomeGuard.lacksSiteLease(turn.health(target), vm)
                 || HostCapacity.copies(turn).whyNot(vm, target) != null) {
             return HostCapacity.whyTooOld(turn, vm, target);
         }
