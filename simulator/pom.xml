@@ -18,6 +18,11 @@
       <groupId>io.holdfast</groupId><artifactId>holdfast-agent</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- Likewise for the rules of the site lease. -->
+    <dependency>
+      <groupId>io.holdfast</groupId><artifactId>holdfast-protocol</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-testkit</artifactId></dependency>
   </dependencies>
   <build>

@@ -8,6 +8,8 @@ import io.holdfast.core.Event;
 import io.holdfast.core.State;
 import io.holdfast.core.Step;
 import io.holdfast.core.inventory.Replica;
+import io.holdfast.protocol.site.Reliance;
+import io.holdfast.protocol.site.Standing;
 import io.holdfast.simulator.sites.SitesHistory;
 import io.holdfast.simulator.world.ProductRules;
 import io.holdfast.simulator.world.Violation;
@@ -47,6 +49,17 @@ class TwoSitesTest {
     @Test
     void soIsOneThatOnlyWakesWithoutAsking() {
         assertBreaks("NeverAtBothSites", new CutCore(cut("ParkedRuns", "awaitsHome", null)).rules());
+    }
+
+    @Test
+    void aStandbyThatDoesNotWaitForTheSiteLeaseIsCaught() {
+        assertBreaks("NeverAtBothSites", new ProductRules() {
+            @Override
+            public boolean siteLeaseExpired(
+                    Reliance reliance, Standing atWitness, long witnessQuietMillis, long quietMillis) {
+                return reliance.withheld();
+            }
+        });
     }
 
     @Test

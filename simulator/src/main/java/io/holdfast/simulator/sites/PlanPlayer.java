@@ -99,12 +99,12 @@ final class PlanPlayer {
     }
 
     /** A person orders it, where the console shows a point of each VM. */
-    void failOver() {
+    void failOver(Home.Got proof) {
         if (Site.VMS.stream().allMatch(vm -> site.disks(vm).committed != 0)) {
             site.ask(new SiteRequest.TakeHome(
                     Site.PLAN,
                     site.home().number() + 1,
-                    Home.Got.PERSON,
+                    proof,
                     "operator",
                     Site.VMS.stream().collect(Collectors.toMap(vm -> vm, _ -> ""))));
         }

@@ -52,6 +52,8 @@ final class Site implements Invariant {
     final Injector injector;
     /** The number of the home for which its hosts were last told to send; 0: none. */
     long sendsFor;
+    /** Of the homes that were here. */
+    final List<LeasePlayer> leases = new ArrayList<>();
 
     private final Map<VmId, Disks> disks = new TreeMap<>();
     private final Map<VmId, Vm> copies = new TreeMap<>();
@@ -126,6 +128,7 @@ final class Site implements Invariant {
                         && process.work() == null
                         && process.hasGuest()
                         && !process.parked()
+                        && leases.stream().noneMatch(lease -> lease.silences(host, process, world.now() / 1_000_000))
                         && !process.incoming()) {
                     return true;
                 }

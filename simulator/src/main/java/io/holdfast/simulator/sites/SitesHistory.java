@@ -24,6 +24,7 @@ import static io.holdfast.simulator.fault.FaultKind.STORAGE_CUT;
 import static io.holdfast.simulator.fault.FaultKind.VM_KILLED;
 import static io.holdfast.simulator.fault.FaultKind.VM_STUCK;
 
+import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.simulator.fault.Fault;
 import io.holdfast.simulator.fault.FaultKind;
@@ -34,7 +35,9 @@ import io.holdfast.simulator.world.Violation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One random history of a plan at two sites without a witness. The same seed gives the same history. */
+/**
+ * One random history of a plan at two sites. Every third seed has a site witness. The same seed gives the same history.
+ */
 public final class SitesHistory {
     private static final long MILLI = 1_000_000;
     /** The sites take turns of this length. No word between them is quicker. */
@@ -81,12 +84,17 @@ public final class SitesHistory {
     private final Points points;
     private final PlanPlayer one;
     private final PlanPlayer other;
+    private final ProductRules rules;
+    private final boolean witnessed;
     private long millis;
+    private long witnessCutUntil;
     private long linkCutUntil;
     private long faultsUntil;
     private boolean personErred;
 
     private SitesHistory(long seed, ProductRules rules, boolean traced) {
+        this.rules = rules;
+        witnessed = seed % 3 == 0;
         dice = new Dice(seed);
         trace = new Trace(traced);
         points = new Points(dice.split());
@@ -121,6 +129,18 @@ public final class SitesHistory {
     private void play(Episode episode) {
         PlanPlayer primary = one.site.home().here() ? one : other;
         PlanPlayer standby = primary == one ? other : one;
+        if (witnessed) {
+            List<LeasePlayer> leases = primary.site.leases;
+            if (leases.isEmpty() || leases.getLast().home != primary.site.home().number()) {
+                leases.add(new LeasePlayer(primary.site, standby, rules));
+            }
+            live(dice.between(2000, 10_000));
+            if (dice.percent(70)) {
+                primary.site.world.say("episode", "CUT_OFF");
+                cutOff(leases.getLast());
+                return;
+            }
+        }
         primary.site.world.say("episode", episode.name());
         switch (episode) {
             case SWITCH_OVER -> {
@@ -137,10 +157,27 @@ public final class SitesHistory {
                 linkCutUntil = millis + dice.between(5000, 30_000);
                 personErred = true;
                 smallFaults();
-                standby.failOver();
+                standby.failOver(Home.Got.PERSON);
             }
         }
         live(Math.max(faultsUntil, linkCutUntil) - millis);
+    }
+
+    /** The primary lives, and a person orders failovers blindly. Meanwhile its witness may be switched off. */
+    private void cutOff(LeasePlayer lease) {
+        lease.wanted = dice.percent(80);
+        live(dice.between(0, 2000));
+        linkCutUntil = millis + dice.between(20_000, 90_000);
+        live(dice.between(0, 10_000));
+        witnessCutUntil = millis + dice.between(0, 90_000);
+        for (int left = 4; left > 0; left--) {
+            lease.ordered = dice.percent(75);
+            lease.wanted = dice.percent(80);
+            smallFaults();
+            live(dice.between(5000, 25_000));
+        }
+        lease.ordered = false;
+        live(Math.max(faultsUntil, Math.max(linkCutUntil, witnessCutUntil)) - millis);
     }
 
     /** The link mostly comes back after the site. */
@@ -155,7 +192,7 @@ public final class SitesHistory {
         live(15_000);
         smallFaults();
         if (dice.percent(85) && Site.VMS.stream().noneMatch(site::runs)) {
-            standby.failOver();
+            standby.failOver(Home.Got.PERSON);
         }
         live(forMillis - 15_000);
         smallFaults();
@@ -167,7 +204,7 @@ public final class SitesHistory {
             Site site = (dice.percent(50) ? one : other).site;
             FaultKind kind = FAULTS.get(dice.below(FAULTS.size()));
             long at = millis + dice.between(0, 6000);
-            if (dice.percent(6)) {
+            if (!witnessed && dice.percent(6)) {
                 site.world.at(at * MILLI, () -> site.restore(dice));
                 faultsUntil = Math.max(faultsUntil, at + 45_000);
             } else {
@@ -212,6 +249,7 @@ public final class SitesHistory {
         if (millis % 1000 == 0) {
             player.site.backUp();
             player.look(linked);
+            player.site.leases.forEach(lease -> lease.look(millis, linked, millis >= witnessCutUntil));
         }
     }
 

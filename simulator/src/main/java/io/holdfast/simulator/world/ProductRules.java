@@ -18,6 +18,8 @@ import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.placement.LeaseGeneration;
+import io.holdfast.protocol.site.Reliance;
+import io.holdfast.protocol.site.Standing;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,11 @@ public class ProductRules {
     /** Whether a machine that says Hello under a host's name is that host. */
     public boolean admits(State state, Now now, HostId host, Hello hello) {
         return Core.admits(state, now, host, hello);
+    }
+
+    /** Whether a standby has the proof that its primary's guests have stopped. */
+    public boolean siteLeaseExpired(Reliance reliance, Standing atWitness, long witnessQuietMillis, long quietMillis) {
+        return reliance.proves(atWitness, witnessQuietMillis, quietMillis);
     }
 
     public LeaseRule acknowledged(LeaseRule rule, long generation, long startNanos, long nowNanos) {
