@@ -109,7 +109,7 @@ class EveryCommandTest {
     void everyCommandHasATrial() throws Exception {
         List<String> commands = commandLine.commands();
         Set<String> tried = new HashSet<>(TYPED_IN_THE_LAB.keySet());
-        Stream.of(dailyWork(), VmTrials.fromVsphere())
+        Stream.of(dailyWork(), VmTrials.fromVsphere(), SiteCommandsTest.trials())
                 .flatMap(trials -> trials.lines().stream())
                 .forEach(line -> commands.stream()
                         .filter(command -> (line + " ").startsWith(command + " "))
@@ -176,8 +176,13 @@ class EveryCommandTest {
         }
     }
 
-    /** Side by side, each with a manager of its own: most of the time goes by in waiting for hosts. */
     private void typeInEveryForm(String story, Trials trials, Map<String, String> values) {
+        typeInEveryForm(commandLine, folder, story, trials, values);
+    }
+
+    /** Side by side, each with a manager of its own: most of the time goes by in waiting for hosts. */
+    static void typeInEveryForm(
+            BuiltCommandLine commandLine, Path folder, String story, Trials trials, Map<String, String> values) {
         List<Executable> ends = new ArrayList<>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (String language : List.of("en", "zh")) {

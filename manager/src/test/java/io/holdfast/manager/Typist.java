@@ -63,6 +63,7 @@ final class Typist implements AutoCloseable {
     private final Path transcript;
     private final List<String> faults = new ArrayList<>();
     TestManager manager;
+    private @Nullable TaskWorld peer;
 
     /** @param transcript gets each command and what it has printed */
     Typist(BuiltCommandLine commandLine, Path folder, String language, boolean json, Path transcript)
@@ -90,6 +91,14 @@ final class Typist implements AutoCloseable {
 
     TestManager manager() {
         return manager;
+    }
+
+    /** A second site on the same clock. */
+    TaskWorld peer() {
+        if (peer == null) {
+            peer = new TaskWorld(folder.resolve("peer"), new TwinAgents(agents));
+        }
+        return peer;
     }
 
     void restartManager(Trials.Step meanwhile) throws Exception {
@@ -226,6 +235,9 @@ final class Typist implements AutoCloseable {
 
     @Override
     public void close() {
+        if (peer != null) {
+            peer.close();
+        }
         manager.close();
         agents.close();
     }

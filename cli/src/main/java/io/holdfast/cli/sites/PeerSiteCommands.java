@@ -29,15 +29,15 @@ public final class PeerSiteCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with peer sites: list, add, set or remove");
+        throw root.wrong("say what to do with peer sites: list, add, set, witness or remove");
     }
 
     @Command(name = "list", description = "All peer sites, and whether they answer")
     int list() {
         Session session = root.session();
         return session.show(session.api().get("/peer-sites"), Api.ListPeerSitesAnswer::new, answer -> {
-            Table table =
-                    session.table("name", "address", "state", "version", "cluster", "subnet", "bandwidth", "problem");
+            Table table = session.table(
+                    "name", "address", "state", "version", "cluster", "subnet", "bandwidth", "witness", "problem");
             for (Api.PeerSite site : answer.items()) {
                 table.row(
                         View.value(site.name()),
@@ -47,7 +47,10 @@ public final class PeerSiteCommands implements Runnable {
                         View.value(site.cluster()),
                         View.value(site.subnet()),
                         View.value(site.bytesPerSecond() == 0 ? "" : Bytes.text(site.bytesPerSecond()) + "/s"),
-                        View.value(session.words().text(site.problem())));
+                        View.value(site.witness().address()),
+                        View.value((session.words().text(site.problem()) + " "
+                                        + session.words().text(site.witness().problem()))
+                                .strip()));
             }
             table.print(session.terminal(), session.words().of("none.peerSites"));
         });
@@ -131,6 +134,33 @@ public final class PeerSiteCommands implements Runnable {
                     new Problem(404, session.words().of("peerSite.unknown", name), "", "", "", "not-found"));
         }
         return put(session, name, change);
+    }
+
+    @Command(
+            name = "witness",
+            description = "Names the witness at a third site; type it at both sites",
+            footer = {"", "Example: peer-site witness west 10.3.0.10 --code CODE"})
+    int witness(
+            @Parameters(paramLabel = "NAME", description = "Of the peer site") String name,
+            @Parameters(paramLabel = "ADDRESS", arity = "0..1", description = "Of the witness: HOST or HOST:PORT")
+                    @Nullable
+                    String address,
+            @Option(names = "--code", paramLabel = "CODE", description = "Of the witness; not needed for a new address")
+                    @Nullable
+                    String code,
+            @Option(names = "--remove", description = "Forget the witness") boolean remove) {
+        if (remove ? address != null || code != null : address == null) {
+            throw root.wrong("give either the ADDRESS of the witness and its --code, or --remove");
+        }
+        Session session = root.session();
+        String path = ApiClient.path("peer-sites", name, "witness");
+        if (remove) {
+            session.api().delete(path);
+            return session.removed("peerSite.witnessRemoved", name);
+        }
+        Api.SiteWitnessChange body =
+                new Api.SiteWitnessChange().address(address).code(code);
+        return session.done(session.api().put(path, body.json()), "peerSite.witnessSet", name);
     }
 
     @Command(name = "remove", description = "Forgets a peer site that no recovery plan names")

@@ -85,7 +85,7 @@ public record ReplicationView(Session session) {
                     View.time(run.startedAt()),
                     Cell.of(word("run", run.kind())),
                     View.code(session, run.state()),
-                    lost(run.lostMillis()),
+                    lost(run, run.lostMillis()),
                     span(run.rtoMillis()),
                     View.value(word("proof", run.proof())),
                     View.value(session.words().text(run.failure())));
@@ -98,7 +98,7 @@ public record ReplicationView(Session session) {
                 .forEach(vm -> vms.row(
                         View.value(vm.name()),
                         View.time(vm.pointAt()),
-                        lost(vm.lostMillis()),
+                        lost(runs.getFirst(), vm.lostMillis()),
                         span(vm.startedMillis()),
                         span(vm.answeredMillis())));
         below(vms);
@@ -127,7 +127,11 @@ public record ReplicationView(Session session) {
                 met ? Style.GOOD : Style.BAD);
     }
 
-    private Cell lost(OptionalLong millis) {
+    /** A failover counts only until the primary site was last heard, so it never claims to have lost nothing. */
+    private Cell lost(Api.PlanRun run, OptionalLong millis) {
+        if (run.kind().equals("failover") && millis.isPresent()) {
+            return Cell.of("≥ " + span(millis).text());
+        }
         return millis.equals(OptionalLong.of(0)) ? View.code(session, "none") : span(millis);
     }
 

@@ -95,6 +95,7 @@ final class VmDetails {
                 .add("cluster", vm.cluster().name())
                 .add("folder", vm.folder().path())
                 .add("state", View.code(session, VmSuspension.state(vm)))
+                .add("recoveryPlan", vm.recoveryPlan())
                 .add("since", View.instant(vm.since()))
                 .add("desired", View.code(session, vm.desired()))
                 .add("host", vm.host().name())

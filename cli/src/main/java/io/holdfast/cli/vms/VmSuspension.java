@@ -23,8 +23,11 @@ abstract class VmSuspension implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "Name or id")
     String name = "";
 
-    /** The word for its state. The API calls a suspended VM stopped, for older programs. */
+    /** The word for its state. The API calls a replica and a suspended VM stopped, for older programs. */
     static String state(Api.Vm vm) {
+        if (vm.replica()) {
+            return "replica";
+        }
         return vm.suspended() && vm.state().equals("stopped") ? "suspended" : vm.state();
     }
 

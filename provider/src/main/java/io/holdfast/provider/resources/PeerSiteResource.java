@@ -59,10 +59,11 @@ record PeerSiteResource(Connection manager) implements Resource {
 
     @Override
     public void update(Change change) {
-        if (!put(change).code().isEmpty()) {
+        String code = put(change).code();
+        if (!code.isEmpty() && !code.equals(Values.text(change.prior(), PAIRING_CODE))) {
             change.warn(
                     "Not paired",
-                    change.name() + " is not paired yet, and the change has ended its " + PAIRING_CODE
+                    change.name() + " is not paired yet, and has no valid " + PAIRING_CODE
                             + ". Apply with -replace for a new one.");
         }
     }

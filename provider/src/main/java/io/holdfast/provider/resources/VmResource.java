@@ -315,6 +315,10 @@ record VmResource(Connection manager) implements Resource {
             return null;
         }
         Api.Vm vm = new Api.Vm(answer);
+        // It runs at the peer site. An apply must not try to start it here, or to take its journal away.
+        if (vm.replica() && Values.given(known.path("power"))) {
+            return known;
+        }
         // What waits for the next start has been applied.
         ObjectNode next = answer.deepCopy();
         if (vm.next().json() instanceof ObjectNode later) {

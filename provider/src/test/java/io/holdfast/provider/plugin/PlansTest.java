@@ -42,6 +42,17 @@ class PlansTest {
         return change;
     }
 
+    @Test
+    void aRecoveryPlanIsOfOneKindAndAnotherSiteMakesItAnew() {
+        assertThatThrownBy(() -> plan("recovery_plan", "", "'site': 'west', 'repository': 'nas'"))
+                .hasMessageContaining("either a site or a repository");
+        assertThatThrownBy(() -> plan("recovery_plan", "", "'repository': 'nas', 'witness': true"))
+                .hasMessageContaining("witness is not for");
+        assertThat(plan("recovery_plan", "{'name': 'db', 'site': 'west'}", "'site': 'north'")
+                        .warnings())
+                .containsKey("Replication ends");
+    }
+
     /** A question mark stands for an unknown value. */
     private static JsonNode parse(String text) {
         JsonNode tree = Json.parse(text.replace('\'', '"'));

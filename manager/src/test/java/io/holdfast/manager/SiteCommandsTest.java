@@ -1,0 +1,80 @@
+package io.holdfast.manager;
+
+import io.holdfast.protocol.site.SiteWitness;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The part of {@link EveryCommandTest} that needs a second manager. */
+class SiteCommandsTest {
+    private static final String PLANS = "/recovery-plans";
+    private static final String PLAN = "/items/0/replication/";
+
+    @Test
+    void replicationIsTyped(@TempDir Path folder) throws Exception {
+        Path state = folder.resolve("witness");
+        InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (BuiltCommandLine commandLine = new BuiltCommandLine();
+                SiteWitness witness = new SiteWitness(state, anyPort, System::nanoTime, _ -> {})) {
+            EveryCommandTest.typeInEveryForm(
+                    commandLine,
+                    folder,
+                    "sites",
+                    trials(),
+                    Map.of(
+                            "witness",
+                            "127.0.0.1:" + witness.port(),
+                            "secret",
+                            Files.readString(state.resolve("code")).strip()));
+        }
+    }
+
+    static Trials trials() {
+        Trials trials = new Trials();
+        trials.then(typist -> {
+            TaskWorld west = typist.peer();
+            west.cluster.guestsAnswer();
+            typist.cluster.guestsAnswer();
+            String east = "{'address': 'http://127.0.0.1:" + typist.manager.manager.restPort() + "'}";
+            typist.values.put(
+                    "code",
+                    west.must("PUT", "/peer-sites/east", east).path("code").asText());
+            typist.values.put("west", "http://127.0.0.1:" + west.manager.manager.restPort());
+        });
+        trials.type("peer-site add west $west", "--code");
+        trials.type("peer-site add west $west --code $code", "west");
+        trials.await("/peer-sites", "/items/0/state", "connected");
+        trials.type("peer-site set west --bandwidth 10MiB", "west");
+        trials.type("peer-site witness west $witness --code $secret", "west");
+        trials.type("peer-site list", "10 MiB/s", "$witness");
+        trials.type("peer-site witness west --remove", "west");
+
+        trials.type("vm create web --memory 64MiB --disk shared:16MiB --nic business --start", "web");
+        trials.awaitVm("web", "running");
+        trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
+        awaitRole(trials, "primary");
+        trials.type("recovery-plan confirm-home shop --confirm shop", "shop");
+        trials.type("recovery-plan switch-over shop --confirm shop", "RTO", "web");
+        awaitRole(trials, "standby");
+        trials.type("vm show web", "shop");
+        trials.type("recovery-plan list", "shop", "west", "30");
+        trials.type("recovery-plan drill shop --keep 1s", "RTO", "web");
+        trials.type("recovery-plan failover shop --confirm shop", "west").exits(4);
+        trials.then(typist -> typist.peer().finish("POST", "/vms/web/actions/stop", "{}"));
+        trials.type("recovery-plan failover shop --confirm shop --without-proof", "≥", "web");
+        awaitRole(trials, "primary");
+        trials.type("recovery-plan show shop --points", "west", "RTO");
+        trials.type("recovery-plan remove shop --force", "shop");
+        trials.type("peer-site remove west", "west");
+        return trials;
+    }
+
+    private static void awaitRole(Trials trials, String role) {
+        trials.await(PLANS, PLAN + "role", role);
+        trials.await(PLANS, PLAN + "rpoMet", "true");
+    }
+}
