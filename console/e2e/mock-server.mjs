@@ -11,6 +11,7 @@ import { MockCluster } from "./mock-cluster.mjs";
 import * as folders from "./mock-folders.mjs";
 import { MockManagement } from "./mock-management.mjs";
 import { pageAnswer } from "./mock-pages.mjs";
+import * as sites from "./mock-sites.mjs";
 import { cancelTask, tasks } from "./mock-tasks.mjs";
 import * as vms from "./mock-vms.mjs";
 
@@ -19,8 +20,8 @@ const value = (name, fallback) => (flags.includes(name) ? flags[flags.indexOf(na
 const port = Number(value("--port", "7489"));
 const dist = value("--dist", "dist");
 const cluster = new MockCluster({ pace: Number(value("--pace", "1")), hasBmc: !flags.includes("--no-bmc") });
-const topics = [vms, admin, folders];
-for (const topic of topics) topic.prepare(cluster);
+const topics = [vms, admin, folders, sites];
+for (const topic of topics) topic.prepare?.(cluster);
 const management = new MockManagement();
 const cutAfter = value("--cut-after", null);
 if (cutAfter) setTimeout(() => cluster.cut("host2"), Number(cutAfter));

@@ -4,6 +4,7 @@ import { axeFaults, keyboardFaults, layoutFaults } from "./layout.mjs";
 import * as admin from "./mock-admin.mjs";
 import * as folders from "./mock-folders.mjs";
 import * as reading from "./mock-pages.mjs";
+import * as sites from "./mock-sites.mjs";
 import * as vms from "./mock-vms.mjs";
 
 /** What the mock has for the parameters of routes. */
@@ -17,7 +18,7 @@ const examples = {
   $folderId: "o1",
 };
 
-const dialogs = { ...vms.dialogs, ...admin.dialogs, ...folders.dialogs, ...reading.dialogs };
+const dialogs = { ...vms.dialogs, ...admin.dialogs, ...folders.dialogs, ...sites.dialogs, ...reading.dialogs };
 
 async function openDialog(page, opener) {
   if (!opener.action) return page.locator(opener).first().press("Enter");

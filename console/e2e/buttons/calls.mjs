@@ -10,8 +10,14 @@ import { notOffered } from "./not-offered.mjs";
 const source = join(import.meta.dirname, "../../src");
 export const trialFolder = join(import.meta.dirname, "trials");
 
+const namedIn = (file) =>
+  [...readFileSync(file, "utf8").matchAll(/"(\w+ (?:POST|PUT|PATCH|DELETE) \/[^"]*)"/g)].map(([, call]) => call);
+
 /** Calls that another test presses. */
 export const elsewhere = {
+  ...Object.fromEntries(
+    namedIn(join(import.meta.dirname, "../sites.mjs")).map((call) => [call, "needs two sites: SiteButtonsTest"]),
+  ),
   "SwitchOverButton POST /management/switch-over": "needs a pair: PairConsoleTest",
   "IsolationDialog POST /hosts/{host}/confirm-isolation": "needs a dead host: hostActions.test.tsx",
   "Unverified POST /vms/{vm}/actions/accept": "needs a restored manager: Unverified.test.tsx",
@@ -82,8 +88,7 @@ function faultsOfOffer(calls) {
 }
 
 if (import.meta.main) {
-  const trials = readdirSync(trialFolder).map((name) => readFileSync(join(trialFolder, name), "utf8"));
-  const named = [...trials.join().matchAll(/"(\w+ (?:POST|PUT|PATCH|DELETE) \/[^"]*)"/g)].map(([, call]) => call);
+  const named = readdirSync(trialFolder).flatMap((name) => namedIn(join(trialFolder, name)));
   const tried = new Set([...named, ...Object.keys(elsewhere)]);
   const calls = new Set(writingCalls());
   for (const fault of faultsOfOffer(calls)) {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { registerHooks } from "node:module";
 import { join } from "node:path";
+import { sitesEn, sitesZh } from "../../src/i18n/siteTexts.ts";
 import { wavesEn, wavesZh } from "../../src/i18n/waveTexts.ts";
 
 // The console's texts import each other without an ending, as Vite allows.
@@ -21,6 +22,7 @@ function isAnswerTo(call) {
 export async function personAt(page, { base, locale, shots, limitMillis }) {
   const texts = {
     ...(await import(`../../src/i18n/${locale}.ts`))[locale],
+    sites: { en: sitesEn, zh: sitesZh }[locale],
     waves: { en: wavesEn, zh: wavesZh }[locale],
   };
   const pressed = new Set();

@@ -218,6 +218,8 @@ export function adaptVm(source: Schemas["Vm"]): Vm {
     isWanted: source.desired === "started",
     hasWeakProof: source.weakProof ?? false,
     isUnverified: source.unverified !== undefined,
+    isReplica: !!source.replica,
+    recoveryPlan: source.recoveryPlan,
     isSuspended: source.suspended === true && source.state === "stopped",
     hasFenceOrder: source.fence !== undefined,
     since: instant(source.since),

@@ -59,6 +59,7 @@ const entries: readonly Entry[] = [
       ofClusters("/readiness", "readiness"),
       ofClusters("/services", "services"),
       global("/backups", "backups"),
+      global("/disaster-recovery", "recovery"),
       ofClusters("/failovers", "failovers"),
       ofClusters("/policy", "policy"),
       global("/what-if", "whatIf"),

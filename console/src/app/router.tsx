@@ -179,6 +179,12 @@ const backupsRoute = createRoute({
   component: lazyRouteComponent(() => import("../backups/BackupsPage"), "BackupsPage"),
 });
 
+const recoveryRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/disaster-recovery",
+  component: lazyRouteComponent(() => import("../sites/RecoveryPage"), "RecoveryPage"),
+});
+
 const availabilityRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/availability",
@@ -259,6 +265,7 @@ export const router = createRouter({
     readinessRoute,
     whatIfRoute,
     backupsRoute,
+    recoveryRoute,
     availabilityRoute,
     networksRoute,
     policyRoute,

@@ -15,7 +15,7 @@ type PlanForm = Omit<Schemas["RecoveryPlanChange"], Lists> & Partial<Record<List
 const order = (plan: Plan) => plan.groups.map((group) => group.vms.join(", ")).join("; ");
 const split = (list = "") => list.split(/[\s,，]+/).filter(Boolean);
 
-/** Recovery plans, and the site backups that carry them to a second site. */
+/** Recovery plans on backups, and the site backups that carry them to a second site. */
 export function SecondSite({ repositories, onJob }: Props) {
   const text = useText();
   const time = useTime();
@@ -26,7 +26,11 @@ export function SecondSite({ repositories, onJob }: Props) {
         <EditPlan repositories={repositories} />
       </p>
       <Listing
-        query={useItems("plans", () => client.GET("/recovery-plans"))}
+        query={useItems(
+          "plans",
+          () => client.GET("/recovery-plans"),
+          (plan) => !plan.site,
+        )}
         rowKey={(plan) => plan.name}
         columns={{
           name: (plan) => <strong>{plan.name}</strong>,

@@ -12,8 +12,8 @@ export function useWords() {
     plane: word("plane"),
     hostState: word("hostState"),
     vm: word("vm"),
-    stateOf: (vm: { state: string; isSuspended?: boolean }) =>
-      vm.isSuspended ? t("suspend.suspended") : word("vm")(vm.state),
+    stateOf: (vm: { state: string; isSuspended?: boolean; isReplica?: boolean }) =>
+      vm.isSuspended ? t("suspend.suspended") : word("vm")(vm.isReplica ? "replica" : vm.state),
     fact: word("fact"),
     proof: word("proof"),
     source: word("source"),

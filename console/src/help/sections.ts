@@ -41,6 +41,7 @@ export const sections: Record<string, string> = {
   "/drills": "guides/drills",
   "/balance": "guides/balancing",
   "/backups": "guides/vm-backup",
+  "/disaster-recovery": "guides/replication",
   "/failovers": "concepts/failover",
   "/failovers/$failoverId": "concepts/failover#read-the-story-later",
   "/alarms": "guides/watching-alarms",

@@ -37,6 +37,7 @@ export const en = {
     readiness: "Protection check",
     whatIf: "What if",
     backups: "VM backups",
+    recovery: "Disaster recovery",
     availability: "Availability",
     networks: "Networks",
     policy: "Policy",
@@ -197,6 +198,8 @@ export const en = {
     protected: "HA protected",
     unprotected: "not protected",
     unverified: "unverified",
+    replica: "replica",
+    replicaMeans: "This is a replica of a VM at a peer site. Only its recovery plan starts or changes it.",
     weakProof: "weak proof: its host has no watchdog",
   },
   volume: {

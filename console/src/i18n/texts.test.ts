@@ -1,11 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { en as firstEn } from "./en";
 import { formats } from "./format";
+import { sitesEn, sitesZh } from "./siteTexts";
 import { wavesEn, wavesZh } from "./waveTexts";
 import { zh as firstZh } from "./zh";
 
-const en = { ...firstEn, waves: wavesEn };
-const zh = { ...firstZh, waves: wavesZh };
+const en = { ...firstEn, sites: sitesEn, waves: wavesEn };
+const zh = { ...firstZh, sites: sitesZh, waves: wavesZh };
 
 function flat(texts: object, path = ""): [string, string][] {
   return Object.entries(texts).flatMap(([key, value]) =>

@@ -38,6 +38,7 @@ export const zh: Texts = {
     readiness: "保护检查",
     whatIf: "故障推演",
     backups: "虚拟机备份",
+    recovery: "容灾",
     availability: "可用性",
     networks: "网络",
     policy: "故障策略",
@@ -198,6 +199,8 @@ export const zh: Texts = {
     protected: "HA 保护",
     unprotected: "未受保护",
     unverified: "未核对",
+    replica: "容灾副本",
+    replicaMeans: "这是对端站点某台虚拟机的容灾副本。只有它的恢复计划才能启动或修改它。",
     weakProof: "证明较弱：所在主机没有看门狗",
   },
   volume: {

@@ -113,6 +113,9 @@ export interface Vm {
   isUnverified: boolean;
   /** It is stopped, and a start lets its guest go on from saved memory. */
   isSuspended?: boolean;
+  isReplica?: boolean;
+  /** The plan that replicates it. */
+  recoveryPlan?: string;
   /** A program has ordered that its guest be ended, or that it stay down afterwards. */
   hasFenceOrder?: boolean;
   since: number | null;

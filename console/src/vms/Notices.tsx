@@ -1,5 +1,6 @@
 import { Link } from "@tanstack/react-router";
 import { Alert } from "antd";
+import { Allowed } from "../access/Allowed";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
@@ -39,6 +40,18 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
         />
       ) : null}
       {vm.reason ? <Alert type="warning" showIcon title={formats.text(vm.reason)} action={failover} /> : null}
+      {vm.isReplica ? (
+        <Alert
+          type="info"
+          showIcon
+          title={words.t("vm.replicaMeans")}
+          action={
+            <Allowed to="viewer">
+              <Link to="/disaster-recovery">{words.t("page.recovery")}</Link>
+            </Allowed>
+          }
+        />
+      ) : null}
       {vm.isSuspended ? <Alert type="info" showIcon title={words.t("suspend.notice")} /> : null}
       {detail.withoutHugePages ? <Alert type="warning" showIcon title={words.t("tuning.withoutHugePages")} /> : null}
       {heartbeat === "hung" ? <Alert type="warning" showIcon title={words.t("vmPage.hung")} /> : null}

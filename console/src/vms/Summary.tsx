@@ -11,7 +11,7 @@ import { ScreenPicture } from "../screen/ScreenPicture";
 import { firmwares } from "./firmwares";
 import { systemOf, useGuest } from "./guest";
 import { IfSeen } from "./IfSeen";
-import { mayChange, mayUse } from "./rights";
+import { mayDescribe, mayUse } from "./rights";
 import { Use } from "./Use";
 import { changeVm, type VmDetail } from "./useVmDetail";
 import { type DialogProps, VmDialog } from "./VmDialog";
@@ -139,7 +139,7 @@ function Notes({ vm, detail }: Props) {
     </Button>
   );
   return (
-    <Panel title={words.t("vmPage.notesAndTags")} extra={mayChange(vm) ? edit : null}>
+    <Panel title={words.t("vmPage.notesAndTags")} extra={mayDescribe(vm) ? edit : null}>
       <Lines
         lines={[
           [

@@ -79,3 +79,13 @@ it("only a VM that is off is exported, by a download of the browser", async () =
     true,
   ]);
 });
+
+it.each([
+  ["shop", ["moveToFolder"]],
+  ["", ["moveToFolder", "delete"]],
+])("a replica of the plan '%s' offers only %s", async (recoveryPlan, keys) => {
+  signIn("administrator");
+  const replica = adaptVm({ ...apiVm("web1", "host1"), state: "stopped", replica: true, recoveryPlan });
+  await show(<ActionBar actions={asButtons} things={[replica]} />);
+  expect([...document.querySelectorAll("[data-action]")].map((one) => one.getAttribute("data-action"))).toEqual(keys);
+});

@@ -158,7 +158,7 @@ export const backUp: Action<Vm> = {
   icon: <CloudUploadOutlined />,
   group: "keep",
   isForMany: true,
-  isShown: () => may(currentIdentity(), "operator"),
+  isShown: (vm) => !vm.isReplica && may(currentIdentity(), "operator"),
   Dialog: lazy(async () => ({ default: (await import("./BackUpDialog")).BackUpDialog })),
 };
 
@@ -191,6 +191,7 @@ export const vmActions: Action<Vm>[] = [
     group: "power",
     isDanger: true,
     role: "fencer",
+    isShown: (vm) => !vm.isReplica,
     whyNot: needs(hasGuest, "notRunning"),
     ask: asks("fence"),
     run: fence,
@@ -278,7 +279,9 @@ export const vmActions: Action<Vm>[] = [
     group: "delete",
     isDanger: true,
     isForMany: true,
-    isShown: mayChange,
+    role: "operator",
+    scope: "folder",
+    isShown: (vm) => !(vm.isReplica && vm.recoveryPlan),
     whyNot: needs(isOff, "mustBeOff"),
     Dialog: lazy(async () => ({ default: (await import("./DeleteDialog")).DeleteDialog })),
   },

@@ -1,0 +1,158 @@
+// Presses the buttons of disaster recovery at two real sites: the east in English, the west in Chinese. The lab's
+// SiteButtonsTest runs it, with the running VM "web" in the east.
+//
+// Environment: HOLDFAST_FOLDER, HOLDFAST_SHOTS, and HOLDFAST_EAST and HOLDFAST_WEST, each as "URL TOKEN ADDRESS_FOR_THE_PEER".
+// It prints "ASK <deed>" for what the lab must do, and waits for a line. It ends with "RESULT passed".
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { labScene, sitDown } from "./buttons/desk.mjs";
+import { managerAt } from "./buttons/manager.mjs";
+import { personAt } from "./buttons/person.mjs";
+
+const { page, close } = await sitDown(labScene, 900);
+const errors = [];
+
+async function lab(deed) {
+  console.log(`ASK ${deed}`);
+  await once(process.stdin, "data");
+}
+
+async function site(name, locale, tab) {
+  const [base, token, address] = process.env[`HOLDFAST_${name.toUpperCase()}`].split(" ");
+  const scene = { ...labScene, base, token, locale };
+  tab.setDefaultTimeout(scene.limitMillis);
+  tab.on("pageerror", (error) => errors.push(error.message));
+  const manager = await managerAt(scene);
+  const person = await personAt(tab, scene);
+  await person.followLink(await manager.post("/accounts/admin/link", {}));
+  await person.open("/disaster-recovery");
+  const plan = tab.getByRole("region", { name: "shop" });
+  const until = (fits) => manager.until("/recovery-plans", ({ items: [one] }) => one && fits(one.replication));
+  async function order(action) {
+    await person.action(action, plan);
+    await person.fill({ "sites.confirm": "shop" });
+  }
+  async function is(role) {
+    await until((now) => now.role === role && now.rpoMet && now.runs.every(({ state }) => state !== "running"));
+    await plan.locator(`[data-plan-role="${role}"]`).waitFor();
+  }
+  return { ...person, name, address, manager, plan, order, is };
+}
+
+const east = await site("east", "en", page);
+const west = await site("west", "zh", await page.context().newPage());
+
+async function addPeer(here, peer, code) {
+  await here.action("addSite");
+  await here.fill({
+    "table.name": peer.name,
+    "sites.address": peer.address,
+    "sites.code": code,
+    "sites.bandwidth": 10,
+  });
+  await here.submit("SiteDialog PUT /peer-sites/{site}");
+}
+
+async function pair() {
+  await addPeer(east, west, "");
+  await addPeer(west, east, await east.dialog().locator("code").innerText());
+  await east.picture("sites-code");
+  await east.ok();
+  for (const here of [east, west]) await here.sees(here.text("sites.state.connected"), here.page.locator("main"));
+  assert.equal((await east.manager.get("/peer-sites")).items[0].bytesPerSecond, 10 << 20);
+}
+
+async function replicate() {
+  await east.action("addPlan");
+  await east.fill({ "table.name": "shop", "sites.networks": "east=west", "sites.waitSeconds": 10 });
+  await east.choose(east.field("sites.groupOf", east.dialog(), { number: 1 }), "web");
+  await east.submit("ReplicationDialog PUT /recovery-plans/{plan}");
+}
+
+async function witness() {
+  await lab("witness");
+  await east.sees(/:7440/);
+  await east.action("setWitness", east.row("west"));
+  await east.submit("SiteDialog PUT /peer-sites/{site}/witness");
+  await east.action("removeWitness", east.row("west"));
+  await east.press("siteActions DELETE /peer-sites/{site}/witness", east.agree);
+  await east.manager.until("/peer-sites", ({ items }) => !items[0].witness);
+}
+
+async function replica() {
+  await west.is("standby");
+  await west.plan.getByRole("link", { name: "web" }).click();
+  await west.sees(west.text("vm.replicaMeans"));
+  await west.picture("sites-replica");
+  await west.open("/disaster-recovery");
+}
+
+async function drill() {
+  await west.action("drill", west.plan);
+  await west.fill({ "sites.keep": 10 });
+  await west.submit("RunDialogs POST /recovery-plans/{plan}/actions/test-failover");
+  await west.manager.until("/vms", ({ items }) =>
+    items.some(({ name, state }) => name.startsWith("drill-") && state === "running"),
+  );
+  await west.picture("sites-drill");
+  await west.confirmed(west.button("tasks.cancel", west.plan))();
+  await west.is("standby");
+}
+
+async function switchOver() {
+  await east.order("switchOver");
+  await east.submit("RunDialogs POST /recovery-plans/{plan}/actions/switch-over");
+  await west.manager.vmIs("web", "running");
+  await west.is("primary");
+  await east.is("standby");
+}
+
+async function confirmHome() {
+  for (const deed of ["cut", "blackout", "power"]) await lab(deed);
+  await west.order("confirmHome");
+  await west.picture("sites-home");
+  await west.submit("RunDialogs POST /recovery-plans/{plan}/actions/confirm-home");
+  await west.manager.vmIs("web", "running");
+}
+
+async function failover() {
+  await east.order("failover");
+  await east.sees(east.text("sites.noProof", { site: "west" }));
+  assert.ok(await east.dialog().locator('[type="submit"]').isDisabled());
+  await west.manager.powerOff("web");
+  await east.tick("sites.madeSure");
+  await east.picture("sites-failover");
+  await east.submit("RunDialogs POST /recovery-plans/{plan}/actions/failover");
+  await east.manager.vmIs("web", "running");
+  await lab("mend");
+  await west.is("standby");
+  await east.is("primary");
+  await east.sees(east.text("sites.proven.person"));
+  for (const here of [east, west]) await here.picture("sites-reports");
+}
+
+async function part() {
+  await east.action("removePlan", east.plan);
+  await east.submit("ReplicationDialog DELETE /recovery-plans/{plan}");
+  for (const here of [east, west]) await here.sees(here.text("sites.noPlans"));
+  await east.action("removeSite", east.row("west"));
+  await east.press("siteActions DELETE /peer-sites/{site}", east.agree);
+  await east.sees(east.text("sites.noSites"));
+  await east.manager.vmIs("web", "running");
+}
+
+try {
+  for (const trial of [pair, replicate, witness, replica, drill, switchOver, confirmHome, failover, part]) {
+    const began = Date.now();
+    await trial();
+    assert.deepEqual(errors, [], "the page has thrown");
+    console.log(`OK ${trial.name} ${((Date.now() - began) / 1000).toFixed(1)} s`);
+  }
+  console.log("RESULT passed");
+} catch (error) {
+  console.log(`FAIL ${error.stack}`);
+  for (const here of [east, west]) await here.picture("failed-sites");
+  process.exitCode = 1;
+}
+await close();
+process.exit();

@@ -1,0 +1,155 @@
+import { CloseOutlined } from "@ant-design/icons";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { Button, Checkbox, Form, Input, InputNumber, Select, type SelectProps } from "antd";
+import { useState } from "react";
+import { client, succeed, unwrap } from "../api/client";
+import { FormDialog, required } from "../common/FormDialog";
+import { useWords } from "../common/Words";
+import { type DialogOf, loadPlans, type Plan, useSites } from "./sites";
+
+type Kept = "name" | "site" | "groups" | "rpoSeconds" | "witness" | "datastore" | "drillNetwork" | "waitSeconds";
+type Typed = Pick<Plan, Kept> & { networks?: string; addresses?: string };
+
+const pairs = (typed = "") =>
+  typed
+    .replace(/\s*=\s*/g, "=")
+    .split(/[\s,，]+/)
+    .filter(Boolean);
+
+/** Adds a plan with a peer site, or changes one. */
+export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
+  const { t } = useWords();
+  const sites = useSites();
+  const names = sites.data?.filter(({ state }) => state !== "pairing").map(({ name }) => name) ?? [];
+  async function save({ name, networks, addresses, ...rest }: Typed) {
+    // A PUT would replace that plan, also one on backups.
+    if (!plan && (await loadPlans()).some((other) => other.name === name)) throw new Error(t("sites.taken"));
+    const body = { ...rest, networks: pairs(networks), addresses: pairs(addresses?.toLowerCase()) };
+    unwrap("recovery plan", await client.PUT("/recovery-plans/{plan}", { params: { path: { plan: name } }, body }));
+    return t("sites.saved", { name });
+  }
+  return (
+    <FormDialog<Typed>
+      title={t(plan ? "sites.editPlan" : "sites.addPlan")}
+      width={680}
+      loading={sites}
+      initial={
+        plan
+          ? { ...plan, networks: plan.networks.join(", "), addresses: plan.addresses.join(", ") }
+          : { site: names[0], groups: [{ vms: [] }], rpoSeconds: 60, waitSeconds: 300 }
+      }
+      save={save}
+      onClose={onClose}
+    >
+      <div className="site-fields">
+        <Form.Item name="name" label={t("table.name")} rules={required}>
+          <Input disabled={!!plan} />
+        </Form.Item>
+        <Form.Item name="site" label={t("sites.peer")} rules={required}>
+          <Select disabled={!!plan} options={names.map((value) => ({ value }))} />
+        </Form.Item>
+      </div>
+      <Groups />
+      <div className="site-fields">
+        <Form.Item name="rpoSeconds" label={t("sites.rpoSeconds")} extra={t("sites.rpoHint")} rules={required}>
+          <InputNumber precision={0} />
+        </Form.Item>
+        <Form.Item name="waitSeconds" label={t("sites.waitSeconds")} rules={required}>
+          <InputNumber precision={0} />
+        </Form.Item>
+        {(["datastore", "drillNetwork", "networks", "addresses"] as const).map((name) => (
+          <Form.Item key={name} name={name} label={t(`sites.${name}`)} extra={t(`sites.${name}Hint`)}>
+            <Input />
+          </Form.Item>
+        ))}
+      </div>
+      <Form.Item name="witness" valuePropName="checked" extra={t("sites.useWitnessHint")}>
+        <Checkbox>{t("sites.useWitness")}</Checkbox>
+      </Form.Item>
+    </FormDialog>
+  );
+}
+
+function Groups() {
+  const { t } = useWords();
+  return (
+    <Form.List name="groups">
+      {(fields, { add, remove }) => (
+        <>
+          {fields.map(({ key, name }) => (
+            <div key={key} className="site-group">
+              <Form.Item name={[name, "vms"]} label={t("sites.groupOf", { number: name + 1 })} rules={required}>
+                <VmNames />
+              </Form.Item>
+              {fields.length > 1 ? (
+                <Button
+                  type="text"
+                  icon={<CloseOutlined />}
+                  aria-label={t("sites.removeGroup")}
+                  onClick={() => remove(name)}
+                />
+              ) : null}
+            </div>
+          ))}
+          <div className="toolbar">
+            <Button size="small" onClick={() => add({ vms: [] })}>
+              {t("sites.addGroup")}
+            </Button>
+            <span className="muted">{t("sites.groupHint")}</span>
+          </div>
+        </>
+      )}
+    </Form.List>
+  );
+}
+
+/** A plan knows its VMs by name. The manager searches, so that this works with any number of them. */
+function VmNames(props: SelectProps) {
+  const [search, setSearch] = useState("");
+  const query = { search, from: 0, limit: 50 };
+  const { data } = useQuery({
+    queryKey: ["vm-choice", query],
+    queryFn: async () => unwrap("vms", await client.GET("/vms", { params: { query } })).items,
+    placeholderData: keepPreviousData,
+  });
+  return (
+    <Select
+      {...props}
+      mode="multiple"
+      options={data
+        ?.filter(({ replica }) => !replica)
+        .map(({ name, displayName }) => ({
+          value: name,
+          label: displayName && displayName !== name ? `${displayName} (${name})` : name,
+        }))}
+      showSearch={{ filterOption: false, onSearch: setSearch }}
+      onOpenChange={(isOpen) => isOpen || setSearch("")}
+    />
+  );
+}
+
+export function RemovePlanDialog({ things: [plan], onClose }: DialogOf<Plan>) {
+  const { t } = useWords();
+  const isAway = useSites().data?.some(({ name, state }) => name === plan?.site && state !== "connected");
+  if (!plan) return null;
+  return (
+    <FormDialog<{ force?: boolean }>
+      title={`${t("sites.removePlan")} · ${plan.name}`}
+      okText={t("sites.removePlan")}
+      isDanger
+      save={async (query) => {
+        const params = { path: { plan: plan.name }, query };
+        succeed("recovery plan", await client.DELETE("/recovery-plans/{plan}", { params }));
+        return t("actions.done", { label: t("sites.removePlan"), name: plan.name });
+      }}
+      onClose={onClose}
+    >
+      <p>{t("sites.removePlanMeans")}</p>
+      {isAway ? (
+        <Form.Item name="force" valuePropName="checked">
+          <Checkbox>{t("sites.force", { site: plan.site })}</Checkbox>
+        </Form.Item>
+      ) : null}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,74 @@
+import type { Action } from "../actions";
+import { client, succeed } from "../api/client";
+import type { Words } from "../common/Words";
+import { RemovePlanDialog, ReplicationDialog } from "./ReplicationDialog";
+import { ConfirmHomeDialog, DrillDialog, FailoverDialog, RetryDialog, SwitchOverDialog } from "./RunDialogs";
+import { SiteDialog, WitnessDialog } from "./SiteDialog";
+import { isStandby, type Plan, type Site } from "./sites";
+
+/** An action by the key of its text. */
+const named = (key: string, group: string) =>
+  ({
+    key,
+    group,
+    label: (words: Words) => words.t(`sites.${key}`),
+    role: "administrator",
+    place: () => "everywhere" as const,
+  }) as const;
+
+const asks =
+  (key: string) =>
+  ([site]: readonly Site[], { t }: Words) => ({
+    title: t(`sites.${key}Ask`, { name: site?.name }),
+    consequences: t(`sites.${key}Means`),
+  });
+
+const at = ({ name }: Site) => ({ params: { path: { site: name } } });
+
+export const editSite: Action<Site> = { ...named("edit", "change"), Dialog: SiteDialog };
+
+export const siteActions: Action<Site>[] = [
+  editSite,
+  { ...named("setWitness", "change"), isShown: ({ state }) => state !== "pairing", Dialog: WitnessDialog },
+  {
+    ...named("removeWitness", "remove"),
+    isShown: ({ witness }) => !!witness,
+    ask: asks("removeWitness"),
+    run: async (site) => succeed("witness", await client.DELETE("/peer-sites/{site}/witness", at(site))),
+  },
+  {
+    ...named("removeSite", "remove"),
+    isDanger: true,
+    ask: asks("removeSite"),
+    run: async (site) => succeed("peer site", await client.DELETE("/peer-sites/{site}", at(site))),
+  },
+];
+
+export const editPlan: Action<Plan> = {
+  ...named("editPlan", "change"),
+  whyNot: (plan, { t }) => (isStandby(plan) ? t("sites.atPrimary") : null),
+  Dialog: ReplicationDialog,
+};
+
+const atStandby = (plan: Plan, { t }: Words) => (isStandby(plan) ? null : t("sites.atStandby"));
+
+/** The plan has moved here, but not every VM has started. */
+function hasFailedHere(plan: Plan) {
+  const [last] = plan.replication.runs;
+  return !isStandby(plan) && last?.state === "failed" && last.proof !== "";
+}
+
+export const planActions: Action<Plan>[] = [
+  {
+    ...named("confirmHome", "run"),
+    isPrimary: () => true,
+    isShown: ({ replication }) => replication.startsHeld,
+    Dialog: ConfirmHomeDialog,
+  },
+  { ...named("drill", "run"), role: "operator", isPrimary: isStandby, whyNot: atStandby, Dialog: DrillDialog },
+  { ...named("switchOver", "run"), isPrimary: () => true, Dialog: SwitchOverDialog },
+  { ...named("failover", "run"), isDanger: true, isPrimary: isStandby, whyNot: atStandby, Dialog: FailoverDialog },
+  { ...named("retry", "run"), isShown: hasFailedHere, Dialog: RetryDialog },
+  editPlan,
+  { ...named("removePlan", "remove"), isDanger: true, Dialog: RemovePlanDialog },
+];

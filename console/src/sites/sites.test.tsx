@@ -1,0 +1,71 @@
+import { screen, waitFor } from "@testing-library/react";
+import { expect, it } from "vitest";
+import type { Schemas } from "../api/client";
+import { managerAnswers, press, type } from "../testing/manager";
+import { show } from "../testing/render";
+import { instantsOf, lossOf, pointOf } from "./points";
+import { RecoveryPage } from "./RecoveryPage";
+
+const at = (time: string) => `2026-03-17T${time}Z`;
+const vm = (name: string, ...points: string[]): Schemas["ReplicatedVm"] => ({
+  ...{ name, id: "", stage: "steady", percent: 0, backlogBytes: 0, sentBytes: 0, comparedBytes: 0, problem: null },
+  ...{ pointAt: at("10:30:00"), ageMillis: 4000, points: points.map(at) },
+});
+const db = vm("db", "09:00:01", "10:00:00");
+const web = vm("web", "10:00:04.500");
+const settings = {
+  site: "east",
+  groups: [{ vms: ["db"] }, { vms: ["web"] }],
+  rpoSeconds: 30,
+  waitSeconds: 20,
+  witness: true,
+  datastore: "nfs",
+  drillNetwork: "island",
+  networks: ["a=b", "c=d"],
+  addresses: [],
+};
+
+async function showPlan(change: Partial<Schemas["PlanReplication"]>) {
+  const replication = { role: "standby", ageMillis: 4000, problems: [], vms: [db, web], runs: [], ...change };
+  const writes = managerAnswers({
+    "GET /recovery-plans": { items: [{ ...settings, name: "shop", replication }] },
+    "GET /peer-sites": { items: [{ name: "east", state: "unreachable" }] },
+  });
+  await show(<RecoveryPage />);
+  await screen.findByText("shop");
+  return writes;
+}
+
+const isReady = () => !document.querySelector<HTMLButtonElement>('[type="submit"]')?.disabled;
+
+it("offers one instant for each round of hourly points, and tells what it loses", () => {
+  expect(instantsOf([db, web])).toEqual([at("10:00:04.500"), at("09:00:01")]);
+  expect(lossOf(db, pointOf(db, at("10:00:04.500")))).toBe(30 * 60_000 + 4000);
+  expect(lossOf(web, pointOf(web, at("09:00:01")))).toBeNull();
+});
+
+it.each([
+  ["none", "There is no proof that east has stopped.", true],
+  ["witness", "The witness must prove that east has stopped.", false],
+])("a failover with the proof %s says so, and names the loss", async (failoverProof, said, withoutProof) => {
+  const writes = await showPlan({ failoverProof });
+  await press("Failover");
+  await screen.findByText(said);
+  screen.getByText(/are lost: up to 4.00 s/);
+  expect(isReady()).toBe(false);
+  type(/name of the plan/, "shop");
+  if (withoutProof) await press("I have made sure that the VMs at the primary site are off, and stay off.");
+  await waitFor(() => expect(isReady()).toBe(true));
+  await press("Failover");
+  await waitFor(() =>
+    expect(writes).toEqual([["POST /recovery-plans/shop/actions/failover", { confirm: "shop", withoutProof }]]),
+  );
+});
+
+it("an edit keeps every setting of the plan", async () => {
+  const writes = await showPlan({ role: "primary" });
+  await press("Actions");
+  await press("Edit plan");
+  await press("Save");
+  await waitFor(() => expect(writes).toEqual([["PUT /recovery-plans/shop", settings]]));
+});
