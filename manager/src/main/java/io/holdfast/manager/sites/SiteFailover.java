@@ -12,6 +12,7 @@ import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class SiteFailover implements PlanRuns.Course {
     private final long beforeMillis;
     private final boolean withoutProof;
     private final long sinceNanos;
+    private @Nullable Long seeksSinceNanos;
 
     /** @param options the latest instant for the points, or 0; and whether the person needs no proof */
     SiteFailover(Sites sites, SiteLeases leases, List<String> options) {
@@ -125,11 +127,17 @@ final class SiteFailover implements PlanRuns.Course {
             throw SiteText.NO_POINT.refusal(lines.getFirst().name());
         }
         Arrival.requirePossible(plan, run.actor());
-        return withoutProof || leases.seek(plan)
+        return withoutProof || seek(plan)
                 ? run.with(lines)
                         .by(withoutProof ? Home.Got.PERSON : Home.Got.WITNESS)
                         .to(PlanRun.Stage.STARTING)
                 : run;
+    }
+
+    private boolean seek(Plan plan) {
+        long now = sites.frame().workers().nanos();
+        seeksSinceNanos = Objects.requireNonNullElse(seeksSinceNanos, now);
+        return leases.seek(plan, TimeUnit.NANOSECONDS.toMillis(now - seeksSinceNanos));
     }
 
     /**

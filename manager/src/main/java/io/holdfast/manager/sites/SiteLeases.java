@@ -59,8 +59,8 @@ final class SiteLeases {
      *
      * @throws ProblemException there will be none
      */
-    boolean seek(Plan plan) {
-        return standby.seek(plan);
+    boolean seek(Plan plan, long soughtMillis) {
+        return standby.seek(plan, soughtMillis);
     }
 
     LeaseWord.Builder word(Plan plan) {

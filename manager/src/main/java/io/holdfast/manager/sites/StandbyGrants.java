@@ -22,7 +22,6 @@ final class StandbyGrants {
     private final Sites sites;
     private final WitnessLine witnesses;
     private final Map<String, Long> grantedNanos = new HashMap<>();
-    private final Map<String, Sights.Seen<Standing>> sought = new HashMap<>();
     private long epoch = -1;
 
     StandbyGrants(Sites sites, WitnessLine witnesses) {
@@ -67,7 +66,6 @@ final class StandbyGrants {
         if (epoch != sites.frame().leadership().epoch()) {
             epoch = sites.frame().leadership().epoch();
             grantedNanos.clear();
-            sought.clear();
         }
         long now = sites.frame().workers().nanos();
         return TimeUnit.NANOSECONDS.toMillis(
@@ -114,7 +112,7 @@ final class StandbyGrants {
     }
 
     /** See {@link SiteLeases#seek}. */
-    boolean seek(Plan plan) {
+    boolean seek(Plan plan, long soughtMillis) {
         if (!reliance(plan).standing().revoked()) {
             sites.records().alone(() -> {
                 if (covers(plan)) {
@@ -123,23 +121,21 @@ final class StandbyGrants {
                 }
             });
         }
-        if (!covers(plan)) {
+        // A later home at the witness was given away unheard, or this database is old.
+        if (!covers(plan)
+                || witnesses.answer(plan).standing().home() > plan.home().number()) {
             throw SiteText.NO_PROOF.refusal(plan.peer());
         }
-        return proven(plan);
+        return proven(plan, soughtMillis);
     }
 
-    private synchronized boolean proven(Plan plan) {
+    private synchronized boolean proven(Plan plan, long soughtMillis) {
         Reliance reliance = reliance(plan);
         Question.Answer witness = witnesses.answer(plan);
         if (reliance.proves(witness.standing(), witness.quietMillis(), quietMillis(plan, false))) {
             return true;
         }
-        Sights.Seen<Standing> since = sought.merge(
-                plan.id(),
-                new Sights.Seen<>(reliance.standing(), sites.frame().workers().nanos()),
-                (was, is) -> was.value().equals(is.value()) ? was : is);
-        if (sites.sights().ageMillis(since) > REFUSED_MILLIS) {
+        if (soughtMillis > REFUSED_MILLIS) {
             if (witnesses.problem(plan.peer()) instanceof Words why) {
                 throw SiteText.refusalWith(409, why);
             }
