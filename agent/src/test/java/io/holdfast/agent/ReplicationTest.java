@@ -124,12 +124,12 @@ class ReplicationTest extends BackupRig {
     void onlyWhatHasChangedCrossesTheLink() throws Exception {
         stop(REPLICA, replicaRun, false);
         shell(
-                "qemu-io -c 'write -P 1 9G 2M' disk0 >/dev/null; qemu-io -c 'write -P 1 9G 1M' -c 'write 5G 4k' new-disk0 >/dev/null");
+                "qemu-io -c 'write -P 1 9G 2M' disk0 >/dev/null; qemu-io -c 'write -P 1 9G 1028k' -c 'write 5G 4k' new-disk0 >/dev/null");
         receive(ReplicaWork.newBuilder().setHome(1));
         guestRuns();
         long sent = send(DISKS).getSentBytes();
         SenderStatus first = fresh();
-        assertThat(first.getSentBytes() - sent).isBetween(1L * MIB, MIB + 4096L);
+        assertThat(first.getSentBytes() - sent).isBetween(MIB - 4096L, 1L * MIB);
         FileTime written = Files.getLastModifiedTime(store.resolve("new-journal"));
         assertThat(fresh().getPoint().getId()).isEqualTo(first.getPoint().getId());
         assertThat(Files.getLastModifiedTime(store.resolve("new-journal"))).isEqualTo(written);

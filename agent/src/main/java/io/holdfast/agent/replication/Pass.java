@@ -75,13 +75,23 @@ final class Pass implements Comparison.Differences {
     private void compare() throws IOException {
         long at = state.getPassedBytes();
         askFrom(at);
+        BlockHashes theirs = answerFrom(at);
         while (at < replicaBytes()) {
-            BlockHashes theirs = round.hashes();
             // Both sites read at the same time.
             askFrom(theirs.getEnd());
-            Comparison.compare(source, at, theirs, this);
+            List<Long> differing = Comparison.compare(source, at, theirs, this);
             at = theirs.getEnd();
+            theirs = answerFrom(at);
+            for (int i = 0; i < differing.size(); i += Comparison.FINE_BLOCKS) {
+                List<Long> some = differing.subList(i, Math.min(differing.size(), i + Comparison.FINE_BLOCKS));
+                Comparison.refine(source, some, round.grains(state.getDiskId(), some), this);
+            }
+            reached(at);
         }
+    }
+
+    private BlockHashes answerFrom(long offset) throws IOException {
+        return offset < replicaBytes() ? round.hashes() : BlockHashes.getDefaultInstance();
     }
 
     private void askFrom(long offset) throws IOException {

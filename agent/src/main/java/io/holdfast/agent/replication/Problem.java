@@ -18,7 +18,8 @@ final class Problem {
     }
 
     static String of(Exception failure) {
-        String all = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        String all = Objects.requireNonNullElse(
+                failure.getMessage(), failure.getClass().getSimpleName());
         return all.substring(0, Math.min(all.length(), MOST_LETTERS));
     }
 

@@ -267,7 +267,10 @@ final class Replica {
 
     BlockHashes hashes(HashRequest request) throws IOException {
         requireDirect(request.getDiskId());
-        return Comparison.hashes(disks.device(request.getDiskId()), request.getOffset());
+        BlockDevice volume = disks.device(request.getDiskId());
+        return request.getGrainsOfCount() > 0
+                ? Comparison.grains(volume, request.getGrainsOfList())
+                : Comparison.hashes(volume, request.getOffset());
     }
 
     void progress(DiskState state) throws IOException {

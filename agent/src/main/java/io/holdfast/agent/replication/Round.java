@@ -173,6 +173,13 @@ final class Round implements AutoCloseable {
         return line.reply().getHashes();
     }
 
+    /** Only while no other question is open. */
+    BlockHashes grains(String disk, List<Long> blocks) throws IOException {
+        return line.ask(ToReplica.newBuilder()
+                        .setHashes(HashRequest.newBuilder().setDiskId(disk).addAllGrainsOf(blocks)))
+                .getHashes();
+    }
+
     void progress(DiskState state) throws IOException {
         sendBatch();
         line.send(ToReplica.newBuilder().setProgress(state).build());

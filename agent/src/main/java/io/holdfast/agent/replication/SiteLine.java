@@ -87,7 +87,7 @@ final class SiteLine implements AutoCloseable {
             shakeHands(false, link);
             tls.giveUpAfter(BUSY_MILLIS);
         } catch (IOException e) {
-            throw new IOException("no connection to the peer site's host " + receiver + ": " + e.getMessage(), e);
+            throw new IOException("no connection to the peer site's host " + receiver + ": " + Problem.of(e), e);
         }
     }
 

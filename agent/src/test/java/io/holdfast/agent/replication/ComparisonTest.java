@@ -11,15 +11,19 @@ import org.junit.jupiter.api.Test;
 
 class ComparisonTest implements Comparison.Differences {
     private final List<String> told = new ArrayList<>();
+    private long done;
 
     @Test
     void onlyBlocksThatDifferAreToldAndNoHoleIsRead() throws IOException {
         MemoryDisks disks = new MemoryDisks();
         MemoryDisks.Device source = fill(disks.device("a"), Map.of(1, 1, 2, 2, 4, 4, 5, 0, 9000, 7));
         MemoryDisks.Device replica = fill(disks.device("b"), Map.of(1, 1, 2, 9, 3, 3, 6, 0, 9001, 7));
-        Comparison.compare(source, 0, Comparison.hashes(replica, 0), this);
-        assertThat(told).containsExactly("data 2", "zeros 3", "data 4", "data 9000", "zeros 9001");
+        List<Long> differing = Comparison.compare(source, 0, Comparison.hashes(replica, 0), this);
+        assertThat(told).containsExactly("zeros 3", "data 4", "data 9000", "zeros 9001");
         assertThat(source.readBytes + replica.readBytes).isEqualTo(10L * Batch.BLOCK);
+        assertThat(done).as("where a later pass would go on").isEqualTo(2L * Batch.BLOCK);
+        Comparison.refine(source, differing, Comparison.grains(replica, differing), this);
+        assertThat(told).hasSize(5).endsWith("data 2");
     }
 
     private static MemoryDisks.Device fill(MemoryDisks.Device disk, Map<Integer, Integer> blocks) {
@@ -31,6 +35,7 @@ class ComparisonTest implements Comparison.Differences {
 
     @Override
     public void data(long offset, ByteBuffer data) {
+        assertThat(offset % Batch.BLOCK).isEqualTo(MemoryDisks.PAGE).isEqualTo(data.remaining());
         told.add("data " + offset / Batch.BLOCK);
     }
 
@@ -42,5 +47,7 @@ class ComparisonTest implements Comparison.Differences {
     }
 
     @Override
-    public void compared(long offset, int bytes) {}
+    public void compared(long offset, int bytes) {
+        done = offset;
+    }
 }
