@@ -6,6 +6,7 @@ import io.holdfast.protocol.replica.DiskState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,11 @@ final class Pass implements Comparison.Differences {
     private static final int PROGRESS_MILLIS = 3000;
     /** So long a range is probably a discard, which need not be read. */
     private static final long LONG_BYTES = 4L << 20;
+
+    /** Each holds hashes in the agent's small heap, and a failback compares all VMs of a host. */
+    private static final Semaphore COMPARISONS = new Semaphore(16, true);
+
+    private static final int QUEUE_MILLIS = 30_000;
 
     private final Round round;
     private final DiskState state;
@@ -63,12 +69,23 @@ final class Pass implements Comparison.Differences {
         toldMillis = Waits.nowMillis();
         reached(state.getPassedBytes());
         if (changes == null) {
-            compare();
+            compareInTurn();
         } else {
             send(changes);
         }
         if (direct) {
             round.progress(Round.based(state.getDiskId(), List.of(state.getPass())));
+        }
+    }
+
+    private void compareInTurn() throws IOException {
+        if (!Waits.acquire(COMPARISONS, QUEUE_MILLIS)) {
+            throw new IOException("other VMs of this host are compared first");
+        }
+        try {
+            compare();
+        } finally {
+            COMPARISONS.release();
         }
     }
 
