@@ -165,8 +165,19 @@ class ReplicaDrillTest {
     @Test
     void aCopyThatNoHostStartsFailsTheDrillAndTheNextGroupIsStillTried() {
         b.agents.refuses = command -> command.getStartVm().getVmName().endsWith("-" + db);
-        assertThat(ends(begin("{}"), "failed")).contains(db + ": ").doesNotContain(web + ": ");
+        String task = kept(600);
+        b.must("POST", "/tasks/" + task + "/actions/cancel", "");
+        assertThat(ends(task, "failed")).contains(db + ": ").doesNotContain(web + ": ");
         assertThat(hosts.guests).hasSize(1);
+    }
+
+    @Test
+    void aCancellationBeforeTheVerdictCountsAsOne() {
+        b.agents.refuses = command -> command.hasReplicate();
+        String task = begin("{}");
+        b.must("POST", "/tasks/" + task + "/actions/cancel", "");
+        ends(task, "cancelled");
+        assertThat(hosts.guests).isEmpty();
     }
 
     @Test

@@ -245,7 +245,10 @@ final class ReplicaDrill implements PlanRuns.Course {
 
     private PlanRun remove(Plan plan, PlanRun run) {
         if (copies(plan, run).isEmpty() || waited(REMOVAL_MILLIS)) {
-            return run.to(PlanRun.Stage.OVER);
+            // A cancellation must not hide that the drill had failed before it.
+            boolean cancelled = run.failure() instanceof Words why
+                    && why.code().equals(TaskText.CANCELLED.of("").code());
+            return (cancelled ? run : run.cancelled("")).to(PlanRun.Stage.OVER);
         }
         drills.remove(plan.loop(), copies(plan, run));
         return run;
