@@ -445,9 +445,11 @@ final class TwinHost {
                 EndCause cause = failure.isEmpty() ? EndCause.END_CAUSE_DISKS_DONE : EndCause.END_CAUSE_DISKS_FAILED;
                 runs.end(vm.getVmId(), vm.getRun(), cause, failure);
             }
-            case REPLICATE ->
-                result.setReplication(world.replication.order(command.getReplicate(), runs, world.clock.get()));
-            case RECEIVE_REPLICA -> {
+            case REPLICATE -> {
+// Without the commit, no host could show that a database is old.
+if (command.getCommit() > 0) { result.setReplication(world.replication.order(command.getReplicate(), runs, world.clock.get())); }
+}
+case RECEIVE_REPLICA -> {
                 if (runs.start(command.getReceiveReplica().getVm(), result)) {
                     world.replication.begin(command.getReceiveReplica(), runs);
                 }
