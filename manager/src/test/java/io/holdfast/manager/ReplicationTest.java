@@ -225,6 +225,21 @@ class ReplicationTest {
     }
 
     @Test
+    void aSiteThatHasKeptTheVmsOfARemovedPlanNeverPassesForItsStandby() {
+        String vm = sites.replicated(a);
+        sites.cutLink(true);
+        run(b, vm, "failover", ", 'withoutProof': true", "done");
+        b.must("DELETE", "/recovery-plans/" + vm + "?force=true", "");
+
+        sites.cutLink(false);
+
+        a.until(
+                "the refusal",
+                () -> TwoSites.replication(a, vm).path("problems").toString().contains("may run at both"));
+        assertThat(a.send("DELETE", "/recovery-plans/" + vm, "").code()).isEqualTo("site-peer-says");
+    }
+
+    @Test
     void thePrimaryHearsWhyTheStandbyMakesNoReplica() {
         String vm = a.stoppedVm();
         set(vm, ", 'datastore': 'nowhere'", vm);

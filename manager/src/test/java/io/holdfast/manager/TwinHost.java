@@ -446,10 +446,12 @@ final class TwinHost {
                 runs.end(vm.getVmId(), vm.getRun(), cause, failure);
             }
             case REPLICATE -> {
-// Without the commit, no host could show that a database is old.
-if (command.getCommit() > 0) { result.setReplication(world.replication.order(command.getReplicate(), runs, world.clock.get())); }
-}
-case RECEIVE_REPLICA -> {
+                // Without the commit, no host could show that a database is old.
+                if (command.getCommit() > 0) {
+                    result.setReplication(world.replication.order(command.getReplicate(), runs, world.clock.get()));
+                }
+            }
+            case RECEIVE_REPLICA -> {
                 if (runs.start(command.getReceiveReplica().getVm(), result)) {
                     world.replication.begin(command.getReceiveReplica(), runs);
                 }

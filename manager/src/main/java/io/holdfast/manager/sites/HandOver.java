@@ -80,9 +80,14 @@ final class HandOver implements PlanRuns.Course {
         if (!cancelledBy.isEmpty()) {
             return callOff(run.cancelled(cancelledBy), TaskText.CANCELLED.of(cancelledBy));
         }
-        if (theirs.getOver()) { return callOff(run, SiteText.PEER_SAYS.of(plan.peer(), Words.ofArgument(theirs.getFailure()))); }
-if (run.stage() == PlanRun.Stage.ORDERED && sites.frame().wallMillis() - run.orderedMillis() > LONGEST_WAIT_MILLIS) { return callOff(run, SiteText.ORDER_OLD.of()); }
-// A silent peer may be failing over, because a person has seen the guests off. So they stay as they are.
+        if (theirs.getOver()) {
+            return callOff(run, SiteText.PEER_SAYS.of(plan.peer(), Words.ofArgument(theirs.getFailure())));
+        }
+        if (run.stage() == PlanRun.Stage.ORDERED
+                && sites.frame().wallMillis() - run.orderedMillis() > LONGEST_WAIT_MILLIS) {
+            return callOff(run, SiteText.ORDER_OLD.of());
+        }
+        // A silent peer may be failing over, because a person has seen the guests off. So they stay as they are.
         if (!sites.sights().hears(plan) || !theirs.getReady() || !plan.leavers().isEmpty()) {
             show.accept(Progress.waiting(SiteText.AWAITS_PEER.of(plan.peer())).cancellableIf(true));
             return run;

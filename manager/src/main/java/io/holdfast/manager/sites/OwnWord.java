@@ -45,6 +45,9 @@ record OwnWord(Sites sites, SiteLeases leases, String version) {
             for (PlanWord theirs : heard.value().getPlansList()) {
                 if (sites.sights().trouble(theirs.getId()) instanceof Words why) {
                     word.putRefusals(theirs.getId(), why.asArgument());
+                    if (why.code().equals(SiteText.TWIN.code())) {
+                        word.addTwins(theirs.getId());
+                    }
                 }
             }
         }

@@ -14,8 +14,10 @@ import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.protocol.peersite.SiteWord;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -188,6 +190,12 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
             throw SiteText.NEEDS_CONSENT.refusal(plan.peer());
         }
         requireChangeable(plan);
+        // A peer that has failed over, and has removed the plan by force, only seems to consent.
+        if (sites.sights().word(plan.peer()) instanceof Sights.Seen<SiteWord> heard
+                && heard.value().getTwinsList().contains(plan.id())) {
+            throw SiteText.PEER_SAYS.refusal(
+                    plan.peer(), Words.ofArgument(heard.value().getRefusalsOrDefault(plan.id(), "")));
+        }
         sites.records().put(SiteRecords.PLAN, plan.id(), plan.stored().ended());
     }
 }

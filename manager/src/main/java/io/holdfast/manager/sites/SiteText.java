@@ -76,7 +76,7 @@ enum SiteText {
             "{0} 仍在 {1} 运行。请使用计划切换，或先在那里停止虚拟机。"),
     NO_PROOF(
             "Nothing proves that {0} has stopped. Make sure that its VMs are off and stay off, and order the failover without a proof.",
-            "没有任何证据表明 {0} 已停止。请确保其虚拟机已关闭且不会再启动，然后在无证据的情况下执行故障切换。"),
+            "无法证明 {0} 已停止。请确保其虚拟机已关闭且不会再启动，然后在无证明的情况下执行故障切换。"),
     NO_WITNESS("The peer site {0} has no site witness here. Set one.", "本站点未给对端站点 {0} 设置站点见证。请先设置。"),
     WITNESS_FAILS(
             "The site witness at {0} can't be used: {1}. Check its address, its code and the link.",
@@ -96,7 +96,7 @@ enum SiteText {
             "Host {0} gets no grant from the console address of the standby site: {1}", "主机 {0} 未能从备站点的控制台地址获得授予：{1}"),
     UNGUARDED(
             "Not all VMs are under the site lease yet, so a failover has no proof. Look at the hosts of the primary site.",
-            "尚有虚拟机不受站点租约约束，故障切换无法获得证据。请检查主站点的主机。"),
+            "尚有虚拟机不受站点租约约束，故障切换无法获得证明。请检查主站点的主机。"),
     STILL_GUARDED(
             "The site lease stays in force until {0} has heard that it is switched off.", "在 {0} 得知站点租约已关闭之前，该租约仍然有效。"),
     STILL_RENEWS(
@@ -129,7 +129,7 @@ enum SiteText {
             "Waiting for the word that {0} has not taken over. If that site is lost, confirm the home",
             "正在等待 {0} 确认其未接管。如果该站点已丢失，请确认归属"),
     AWAITS_COPY("Waiting until the replica of {0} has caught up", "正在等待 {0} 的容灾副本追平"),
-    AWAITS_PROOF("Waiting for the proof that {0} has stopped", "正在等待 {0} 已停止的证据"),
+    AWAITS_PROOF("Waiting for the proof that {0} has stopped", "正在等待 {0} 已停止的证明"),
     STOPPING("Shutting {0} down", "正在关闭 {0}"),
     SENDING("Sending the last writes of {0}", "正在发送 {0} 最后的写入"),
     SETTLING("Making the replicas startable", "正在使容灾副本可启动"),
@@ -145,8 +145,12 @@ enum SiteText {
         this.chinese = chinese;
     }
 
+    String code() {
+        return "site-" + Texts.code(this);
+    }
+
     Words of(Object... arguments) {
-        return Words.fill("site-" + Texts.code(this), english, chinese, arguments);
+        return Words.fill(code(), english, chinese, arguments);
     }
 
     ProblemException refusal(Object... arguments) {

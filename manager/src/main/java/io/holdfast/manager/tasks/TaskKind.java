@@ -45,7 +45,7 @@ public enum TaskKind {
     SITE_SWITCH_OVER(
             Scope.GLOBAL,
             "POST /recovery-plans/{plan}/actions/switch-over",
-            "Switch recovery plan {0} over",
+            "Switch-over of recovery plan {0}",
             "计划切换恢复计划 {0}"),
     SITE_DRILL(
             Scope.GLOBAL,
@@ -55,7 +55,7 @@ public enum TaskKind {
     SITE_FAILOVER(
             Scope.GLOBAL,
             "POST /recovery-plans/{plan}/actions/failover",
-            "Fail recovery plan {0} over",
+            "Failover of recovery plan {0}",
             "故障切换恢复计划 {0}"),
     PAIR_SETUP(Scope.GLOBAL, null, "Make a management pair", "组建管理双机"),
     PAIR_REMOVAL(Scope.GLOBAL, null, "Go back to one management node", "恢复为单个管理节点"),
