@@ -105,4 +105,22 @@ class StretchedRoutesTest {
             assertThat(alarms.apply(pool)).contains("alarm-ceph-stretch").doesNotContain("alarm-ceph-site");
         }
     }
+
+    @Test
+    void aLeaderWithoutStorageThatDoesNotHearTheOtherSiteSaysSo() {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 1);
+            stretch(manager);
+            cluster.host("host1").unmounted = true;
+            cluster.host("host2").reportsLate = true;
+            agents.advance(Duration.ofSeconds(65));
+            assertThat(manager.get("/alarms").body().toString()).contains("Site south is silent");
+
+            cluster.host("host1").unmounted = false;
+            agents.advance(Duration.ofSeconds(2));
+            assertThat(manager.get("/alarms").body().toString()).doesNotContain("alarm-leader-cut-off");
+        }
+    }
 }
