@@ -19,12 +19,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A qemu-nbd that serves the snapshot under one disk, read only. It ends with the thread that has started it. */
 final class SnapshotServer {
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long GRACE_SECONDS = 10;
 
     private final VmCommands.Parts parts;
     private final Disk disk;
@@ -45,6 +48,10 @@ final class SnapshotServer {
     /** Starts it anew, and returns when it listens. QEMU connects again by itself. */
     void start() throws IOException, InterruptedException {
         stop();
+        // At its end, the former one removes whatever socket has its name.
+        if (process != null && !process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+            process.destroyForcibly();
+        }
         Path ready = Path.of(DrillDisks.overlay(disk) + ".pid");
         Path log = Path.of(DrillDisks.overlay(disk) + ".log");
         Files.deleteIfExists(ready);
@@ -84,7 +91,7 @@ final class SnapshotServer {
             command.add("--load-snapshot=snapshot.name=" + disk.getSnapshot().getTag());
         }
         command.add("json:" + image);
-        return DiskTools.withLogins(Program.endingWithAgent("KILL", command), List.of(source.driver()));
+        return DiskTools.withLogins(Program.endingWithAgent("TERM", command), List.of(source.driver()));
     }
 
     /** Makes it the backing disk of the overlay, in a QEMU whose guest has not run yet. */
@@ -115,11 +122,14 @@ final class SnapshotServer {
         qemu.ask("blockdev-reopen", Map.of("options", List.of(options)));
     }
 
-    /** Never waits: the process may hang on its datastore. */
+    /**
+     * Never waits: the process may hang on its datastore. It is asked first, because Ceph keeps a killed client as a
+     * watcher, for which the replica's next snapshot waits.
+     */
     void stop() {
         if (process != null) {
-            process.destroyForcibly();
-            process = null;
+            process.destroy();
+            CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS).execute(process::destroyForcibly);
         }
     }
 }
