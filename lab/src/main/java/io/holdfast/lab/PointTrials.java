@@ -5,14 +5,10 @@ import static io.holdfast.lab.SitesOracle.now;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.lab.SitesOracle.Boot;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -195,20 +191,11 @@ final class PointTrials {
 
     /** Returns as soon as the guest's QEMU opens a spool. */
     private static void awaitCut(SiteGuest guest) {
-        File open = new File(
-                "/proc/" + guest.host().qemu(guest.name()).orElseThrow().pid() + "/fd");
-        BooleanSupplier cutting = () -> Arrays.stream(Objects.requireNonNullElse(open.listFiles(), new File[0]))
-                .anyMatch(PointTrials::isSpool);
+        long qemu = guest.host().qemu(guest.name()).orElseThrow().pid();
+        BooleanSupplier cutting =
+                () -> ProcessTable.openFiles(qemu).stream().anyMatch(file -> file.contains("/cut-spool"));
         Waiting.until(() -> !cutting.getAsBoolean(), 20, LabSite.LIMIT_MILLIS, () -> "a cut does not end");
         Waiting.until(cutting, 3, 60_000, () -> "no cut begins");
-    }
-
-    private static boolean isSpool(File descriptor) {
-        try {
-            return Files.readSymbolicLink(descriptor.toPath()).toString().matches(".*/domain-[^/]*/cut-.*");
-        } catch (IOException closed) {
-            return false;
-        }
     }
 
     /** Slow reads stretch the cut, so that the pause surely begins within it. */
@@ -269,38 +256,38 @@ final class PointTrials {
     private boolean cutReceiver(SitePlan plan, ReplicaFiles files, Path file) {
         long known = now();
         plan.awaitPoint();
+
+        Receiver receiver = receiver(plan, file).orElseThrow(() -> new LabException("no process has " + file));
+        ProcessHandle agent = agent(receiver.host());
+        long before = file.toFile().lastModified();
+        Waiting.until(() -> file.toFile().lastModified() != before, 1, 60_000, () -> "nothing is written to " + file);
+        // Pulling the cables takes longer than an apply.
+        receiver.process().destroyForcibly();
+        agent.destroyForcibly();
+        SiteLinks.cut();
+        receiver.host().powerCut();
+        plan.agentEnded(receiver.host());
+        boolean torn = files.read().filter(sites.oracle()::whole).isEmpty();
+        receiver.host().powerOn();
+        sites.until(() -> receiver(plan, file).isPresent(), () -> "no host takes the replica over");
+        plan.standby().awaitWell();
+        plan.requireWritesUntil(plan.guest().boot(), known);
+        sites.mend();
+        return torn;
+    }
+
+    private record Receiver(LabHost host, ProcessHandle process) {}
+
+    private static Optional<Receiver> receiver(SitePlan plan, Path file) {
         for (LabHost host : ((BuiltSite) plan.standby()).hosts()) {
-            List<ProcessHandle> receivers =
-                    ProcessTable.find(host.machine().orElseThrow().pidNamespace(), String.valueOf(file.getFileName()))
-                            .stream()
-                            .flatMap(entry -> ProcessHandle.of(entry.pid()).stream())
-                            .toList();
-            if (receivers.isEmpty()) {
-                continue;
+            for (ProcessTable.Entry entry :
+                    ProcessTable.find(host.machine().orElseThrow().pidNamespace(), "qemu-storage-daemon")) {
+                if (ProcessTable.openFiles(entry.pid()).stream()
+                        .anyMatch(open -> open.endsWith("/" + file.getFileName()))) {
+                    return ProcessHandle.of(entry.pid()).map(process -> new Receiver(host, process));
+                }
             }
-            ProcessHandle agent = agent(host);
-            long before = file.toFile().lastModified();
-            Waiting.until(
-                    () -> file.toFile().lastModified() != before, 1, 60_000, () -> "nothing is written to " + file);
-            // Pulling the cables takes longer than an apply.
-            agent.destroyForcibly();
-            receivers.forEach(ProcessHandle::destroyForcibly);
-            SiteLinks.cut();
-            host.powerCut();
-            plan.agentEnded(host);
-            boolean torn = files.read().filter(sites.oracle()::whole).isEmpty();
-            host.powerOn();
-            sites.until(
-                    () -> !((BuiltSite) plan.standby())
-                            .hosts().stream()
-                                    .allMatch(any -> any.commandLines(String.valueOf(file.getFileName()))
-                                            .isEmpty()),
-                    () -> "no host takes the replica over");
-            plan.standby().awaitWell();
-            plan.requireWritesUntil(plan.guest().boot(), known);
-            sites.mend();
-            return torn;
         }
-        throw new LabException("no process has " + file);
+        return Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.lab;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +81,19 @@ final class ProcessTable {
         } catch (IOException gone) {
             return "";
         }
+    }
+
+    /** The files that it has open; none when it has ended. */
+    static List<String> openFiles(long pid) {
+        List<String> files = new ArrayList<>();
+        for (File descriptor : Objects.requireNonNullElse(new File("/proc/" + pid + "/fd").listFiles(), new File[0])) {
+            try {
+                files.add(Files.readSymbolicLink(descriptor.toPath()).toString());
+            } catch (IOException closed) {
+                // It is open no more.
+            }
+        }
+        return files;
     }
 
     /** Which pid namespace it lives in; empty when it has ended. */
