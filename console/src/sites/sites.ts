@@ -3,7 +3,7 @@ import { client, type Schemas, unwrap } from "../api/client";
 import { i18next } from "../i18n";
 import { sitesEn, sitesZh } from "../i18n/siteTexts";
 
-// The first load has no room for these texts.
+// Only this page needs these texts, so they come with it.
 i18next.addResourceBundle("en", "translation", { sites: sitesEn }, true);
 i18next.addResourceBundle("zh", "translation", { sites: sitesZh }, true);
 

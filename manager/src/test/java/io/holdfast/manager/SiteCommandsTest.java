@@ -63,12 +63,12 @@ class SiteCommandsTest {
         trials.type("vm show web", "shop");
         trials.type("recovery-plan list", "shop", "west", "30");
         trials.type("recovery-plan drill shop --keep 1s", "RTO", "web");
-        trials.type("recovery-plan failover shop --confirm shop", "west").exits(4);
+        trials.type("recovery-plan failover shop --confirm shop", "--without-proof").exits(4);
         trials.then(typist -> typist.peer().finish("POST", "/vms/web/actions/stop", "{}"));
         trials.type("recovery-plan failover shop --confirm shop --without-proof", "≥", "web");
         awaitRole(trials, "primary");
         trials.type("recovery-plan show shop --points", "west", "RTO");
-        trials.type("recovery-plan remove shop --force", "shop");
+        trials.type("recovery-plan remove shop --force", "shop").untilTaken();
         trials.type("peer-site remove west", "west");
         return trials;
     }

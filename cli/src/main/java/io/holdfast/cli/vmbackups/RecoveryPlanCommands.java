@@ -324,14 +324,19 @@ public final class RecoveryPlanCommands implements Runnable {
                 .confirm(confirm)
                 .before(start.instant(root))
                 .withoutProof(Given.flag(withoutProof));
-        return startsReplicas(name, start, "--without-proof", withoutProof)
-                ? follow(name, "failover", body, false)
-                : begin(
-                        name,
-                        "recover",
-                        new Api.RunRecoveryPlanRequest()
-                                .cluster(Given.text(start.cluster))
-                                .confirm(Given.text(confirm)));
+        if (!startsReplicas(name, start, "--without-proof", withoutProof)) {
+            return begin(name, "recover", new Api.RunRecoveryPlanRequest().cluster(Given.text(start.cluster)).confirm(Given.text(confirm)));
+        }
+        try {
+            return follow(name, "failover", body, false);
+        } catch (ApiException refused) {
+            Problem why = refused.problem();
+            if (!why.code().equals("site-no-proof")) {
+                throw refused;
+            }
+            String remedy = root.session().words().of("replication.withoutProof");
+            throw ApiException.refused(new Problem(why.status(), why.title(), why.detail(), "", remedy, why.code()));
+        }
     }
 
     @Command(
