@@ -100,6 +100,7 @@ export const sitesEn = {
   },
   ordered: "Ordered",
   lost: "Data lost",
+  atLeast: "A failover counts its loss until the primary site was last heard. If that site ran on, more is lost.",
   nothing: "None",
   proof: "Proof",
   proven: {
@@ -240,6 +241,7 @@ export const sitesZh: typeof sitesEn = {
   },
   ordered: "下达时间",
   lost: "数据丢失",
+  atLeast: "故障切换的数据丢失只计算到主站点最后一次应答为止。如果主站点此后仍在运行，实际丢失更多。",
   nothing: "无",
   proof: "证明",
   proven: {

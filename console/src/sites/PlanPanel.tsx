@@ -43,6 +43,7 @@ export function PlanPanel({ plan }: { plan: Plan }) {
         {tasks.length ? <TaskList tasks={tasks} /> : null}
         <Vms plan={plan} />
         {runs.length ? <Reports runs={runs} /> : null}
+        {runs.some(({ kind }) => kind === "failover") ? <p className="muted">{t("sites.atLeast")}</p> : null}
       </div>
     </Panel>
   );

@@ -63,7 +63,8 @@ class SiteCommandsTest {
         trials.type("vm show web", "shop");
         trials.type("recovery-plan list", "shop", "west", "30");
         trials.type("recovery-plan drill shop --keep 1s", "RTO", "web");
-        trials.type("recovery-plan failover shop --confirm shop", "--without-proof").exits(4);
+        trials.type("recovery-plan failover shop --confirm shop", "--without-proof")
+                .exits(4);
         trials.then(typist -> typist.peer().finish("POST", "/vms/web/actions/stop", "{}"));
         trials.type("recovery-plan failover shop --confirm shop --without-proof", "≥", "web");
         awaitRole(trials, "primary");

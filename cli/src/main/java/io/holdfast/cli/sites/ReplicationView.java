@@ -102,6 +102,11 @@ public record ReplicationView(Session session) {
                         span(vm.startedMillis()),
                         span(vm.answeredMillis())));
         below(vms);
+        if (runs.stream()
+                .anyMatch(run -> run.kind().equals("failover") && !run.vms().isEmpty())) {
+            session.terminal().line("");
+            session.terminal().line(session.words().of("replication.atLeast"));
+        }
     }
 
     private void below(Table table) {

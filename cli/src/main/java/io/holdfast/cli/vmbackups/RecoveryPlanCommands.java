@@ -325,7 +325,12 @@ public final class RecoveryPlanCommands implements Runnable {
                 .before(start.instant(root))
                 .withoutProof(Given.flag(withoutProof));
         if (!startsReplicas(name, start, "--without-proof", withoutProof)) {
-            return begin(name, "recover", new Api.RunRecoveryPlanRequest().cluster(Given.text(start.cluster)).confirm(Given.text(confirm)));
+            return begin(
+                    name,
+                    "recover",
+                    new Api.RunRecoveryPlanRequest()
+                            .cluster(Given.text(start.cluster))
+                            .confirm(Given.text(confirm)));
         }
         try {
             return follow(name, "failover", body, false);
