@@ -547,7 +547,7 @@ public enum Message implements Wording {
     ALARM_RESTORE_TEST(ERROR, "The restore test of {0} by policy {1} has failed: {2}", "{0} 按策略 {1} 进行的恢复演练失败：{2}"),
     ALARM_SITE_BACKUP(WARNING, "The site backup to repository {0} has failed: {1}", "向备份仓库 {0} 写入站点备份失败：{1}"),
     ALARM_RPO(ERROR, "Recovery plan {0} misses its RPO. {1}", "恢复计划 {0} 未达到 RPO。{1}"),
-    ALARM_REPLICATION(WARNING, "Recovery plan {0} is not ready for a failover. {1}", "恢复计划 {0} 尚不能进行故障切换。{1}"),
+    ALARM_REPLICATION(WARNING, "Recovery plan {0} needs attention. {1}", "恢复计划 {0} 需要处理。{1}"),
     ALARM_RECOVERY_PLAN(
             WARNING,
             "Recovery plan {0} would not bring all its VMs back as they are. Look at \"holdfast recovery-plan list\".",

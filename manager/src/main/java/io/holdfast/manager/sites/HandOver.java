@@ -222,9 +222,10 @@ final class HandOver implements PlanRuns.Course {
                         .filter(its -> its.getLineage().equals(line.lineage()))
                         .findFirst()
                         .map(its -> line.at(
-                                0,
-                                instant.applyAsLong(its.getStartedMillis()),
-                                instant.applyAsLong(its.getAnsweredMillis())))
+                                        0,
+                                        instant.applyAsLong(its.getStartedMillis()),
+                                        instant.applyAsLong(its.getAnsweredMillis()))
+                                .warned(SiteText.heard(its.getProblem())))
                         .orElse(line));
         return theirs.getOver() ? told.ended(SiteText.heard(theirs.getFailure())) : told;
     }

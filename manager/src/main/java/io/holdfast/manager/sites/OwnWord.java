@@ -124,6 +124,7 @@ record OwnWord(Sites sites, SiteLeases leases, String version) {
                 .forEach(line -> word.addLinesBuilder()
                         .setLineage(line.lineage())
                         .setWanted(line.wanted())
+                        .setProblem(SiteText.told(line.problem()))
                         .setPoint(line.point() instanceof PlanRun.Point point ? point.id() : "")
                         .setStartedMillis(run.sinceOrder(line.startedMillis()))
                         .setAnsweredMillis(run.sinceOrder(line.answeredMillis())));

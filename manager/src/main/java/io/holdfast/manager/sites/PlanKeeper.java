@@ -130,7 +130,10 @@ final class PlanKeeper {
                         plan.members().stream().map(Vm::id).toList(),
                         withReserve)
                 instanceof Sentence why) {
-            throw SiteText.NO_ROOM.refusal(Words.ofArgument(why.asArgument()));
+            if (withReserve) {
+                requireRoom(sites, plan, false);
+            }
+            throw (withReserve ? SiteText.THIN_RESERVE : SiteText.NO_ROOM).refusal(Words.ofArgument(why.asArgument()));
         }
     }
 

@@ -66,6 +66,8 @@ enum SiteText {
             "Its unsent writes can't be kept as a snapshot, so its disks stay as they are: {0}",
             "无法将其未发送的写入保存为快照，因此其磁盘保持不变：{0}"),
     NO_ROOM("The standby site has too little for a failover: {0}", "备站点的资源不足以进行故障切换：{0}"),
+    THIN_RESERVE(
+            "The standby site can run the VMs, but would then lack its reserve: {0}", "备站点可以运行这些虚拟机，但此后将没有足够的预留容量：{0}"),
     NO_POINT(
             "{0} has no such point at the standby site. Wait for its first copy, or choose a later instant.",
             "{0} 在备站点没有这样的恢复点。请等待首次复制完成，或选择更晚的时刻。"),
