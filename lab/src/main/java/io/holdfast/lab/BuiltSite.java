@@ -41,6 +41,13 @@ final class BuiltSite extends LabSite {
         }
     }
 
+    /** The copies of a drill need direct I/O, which the tmpfs of a small host lacks. */
+    private static final String SCRATCH = """
+            modprobe -a loop ext4 crc32c_generic
+            mkfs.ext4 -q -O ^has_journal /var/lib/holdfast/scratch.img 3G
+            mount --mkdir -o loop /var/lib/holdfast/scratch.img /var/lib/libvirt/holdfast-scratch
+            """;
+
     private final Lab lab;
     private final Kind kind;
     private final SiteWatch watch;
@@ -191,6 +198,7 @@ final class BuiltSite extends LabSite {
                         .join())
                 .ifPresent(host -> {
                     host.start();
+                    host.run(SCRATCH);
                     host.run(watch.script());
                 });
     }

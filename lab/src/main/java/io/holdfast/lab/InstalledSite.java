@@ -22,6 +22,13 @@ final class InstalledSite extends LabSite {
     private static final String INSTALL = "sh /media/holdfast/install.sh %s --yes --no-bmc";
     private static final String FOLDER = "/srv/vms";
 
+    /** No other story has that unit under systemd. */
+    private static final String WITNESS_STARTS = """
+            systemctl start holdfast-witness
+            timeout 60 sh -c 'until [ -s /var/lib/holdfast-witness/code ]; do sleep 0.5; done'
+            systemctl stop holdfast-witness
+            """;
+
     private final SiteWatch watch;
     private final List<DebianServer> servers;
 
@@ -71,6 +78,8 @@ final class InstalledSite extends LabSite {
                     """);
             host.type("sync");
             host.bootOwnKernel(first);
+        } else {
+            first.type(WITNESS_STARTS);
         }
         host.type(watch.script());
         api().patch("/hosts/" + host.name(), Map.of("networks", List.of(Map.of("name", name(), "bridge", "vmbr0"))));

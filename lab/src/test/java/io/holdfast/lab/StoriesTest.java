@@ -29,6 +29,8 @@ final class StoriesTest {
             "soak",
             "run import",
             "bench peers",
+            "bench sites large-disk",
+            "bench sites idle-vms",
             "bench sizes snapshot-scattered",
             "bench sizes snapshot-delete-scattered",
             "bench sizes guest-io",
