@@ -1,7 +1,5 @@
 package io.holdfast.manager;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
@@ -110,6 +108,7 @@ final class TwoSites {
                 vm,
                 () -> site.state(vm).equals("running")
                         && other(site).get("/vms/" + vm).path("replica").asBoolean());
-        assertThat(other(site).state(vm)).isEqualTo("stopped");
+        // A site that hears of a failover stores the new role first, and then kills its guest.
+        site.until("the end of the original", () -> other(site).state(vm).equals("stopped"));
     }
 }
