@@ -72,7 +72,7 @@ export const sitesEn = {
   },
   rpoMet: "{{seconds}} s, met: {{age}} behind",
   rpoMissed: "{{seconds}} s, not met: {{age}} behind",
-  rpoNoPoint: "{{seconds}} s, not met: a VM has no point yet",
+  rpoNoPoint: "{{seconds}} s, not met: a VM has no known point",
   failoverProof: "Failover proof",
   couldProve: {
     witness: "The witness can prove that the primary site has stopped",
@@ -112,7 +112,7 @@ export const sitesEn = {
   answeredAfter: "Answered after",
   confirm: "To confirm, type the name of the plan",
   moved: "The plan has changed sites meanwhile. Close this dialog, and look again.",
-  lacking: "VMs without such a point, which cannot start: {{number}}.",
+  lacking: "VMs for which no such point is known: {{number}}. Without one, a VM stays down.",
   drill: "Drill",
   drillMeans:
     "A test failover: copies of the replicas start in the network {{network}}. The real VMs and their replication go on.",
@@ -213,7 +213,7 @@ export const sitesZh: typeof sitesEn = {
   },
   rpoMet: "{{seconds}} 秒，达标：落后 {{age}}",
   rpoMissed: "{{seconds}} 秒，未达标：落后 {{age}}",
-  rpoNoPoint: "{{seconds}} 秒，未达标：有虚拟机尚无恢复点",
+  rpoNoPoint: "{{seconds}} 秒，未达标：有虚拟机没有已知的恢复点",
   failoverProof: "故障切换的证明",
   couldProve: {
     witness: "站点见证可以证明主站点已停止",
@@ -253,7 +253,7 @@ export const sitesZh: typeof sitesEn = {
   answeredAfter: "应答用时",
   confirm: "请输入计划名称以确认",
   moved: "此计划的主站点刚刚变了。请关闭此对话框后重新查看。",
-  lacking: "有 {{number}} 台虚拟机没有这样的恢复点，无法启动。",
+  lacking: "有 {{number}} 台虚拟机没有已知的此类恢复点。没有恢复点的虚拟机不会启动。",
   drill: "容灾演练",
   drillMeans: "测试故障切换：演练副本在网络 {{network}} 中启动。生产虚拟机及其复制不受影响。",
   drillAloneMeans: "测试故障切换：演练副本不带网卡启动。生产虚拟机及其复制不受影响。",

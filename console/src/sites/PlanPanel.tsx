@@ -80,9 +80,14 @@ function Vms({ plan }: { plan: Plan }) {
             </>
           ),
         },
-        { title: t("sites.newest"), width: 170, render: (_, { pointAt }) => cells.time(pointAt) },
+        { title: t("sites.newest"), width: 200, render: (_, { pointAt }) => cells.time(pointAt) },
         { title: t("sites.age"), width: 120, render: (_, { ageMillis }) => cells.span(ageMillis) },
-        { title: t("sites.backlog"), width: 90, render: (_, { backlogBytes }) => formats.bytes(backlogBytes) },
+        {
+          title: t("sites.backlog"),
+          width: 90,
+          render: (_, { stage, backlogBytes }) =>
+            stage === "waiting" && !backlogBytes ? t("table.none") : formats.bytes(backlogBytes),
+        },
         {
           title: t("sites.hourly"),
           className: "wrap",
