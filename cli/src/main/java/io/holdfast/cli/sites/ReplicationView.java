@@ -56,7 +56,9 @@ public record ReplicationView(Session session) {
                     Cell.of(word("stage", vm.stage()) + (counts ? " " + vm.percent() + " %" : "")),
                     View.time(vm.pointAt()),
                     span(vm.ageMillis()),
-                    View.size(vm.backlogBytes()),
+                    vm.stage().equals("waiting") && vm.backlogBytes() == 0
+                            ? View.value("")
+                            : View.size(vm.backlogBytes()),
                     View.value(
                             vm.points().isEmpty()
                                     ? ""

@@ -245,6 +245,8 @@ public final class RecoveryPlanCommands implements Runnable {
                 .addresses(plan.addresses);
         if (replicated) {
             body.site(plan.site).rpoSeconds(seconds("--rpo", plan.rpo)).witness(plan.witness);
+        } else if (find(session, name).filter(RecoveryPlanCommands::replicates).isPresent()) {
+            throw root.wrong("set replaces the whole plan " + name + "; repeat its --site and its other options");
         } else {
             body.repository(Given.text(repository.chosen(root, session)))
                     .maxAgeHours(Objects.requireNonNullElse(plan.maxAgeHours, 48));

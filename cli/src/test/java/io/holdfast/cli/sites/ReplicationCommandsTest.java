@@ -57,6 +57,7 @@ class ReplicationCommandsTest {
             recovery-plan drill shop --keep soon                     | 2 | like 30s
             recovery-plan set a --group db --witness                 | 2 | --witness is only for
             recovery-plan set a --group db --site b --repository nas | 2 | --repository is not for
+            recovery-plan set shop --group db                        | 2 | repeat its --site
             recovery-plan show nothing                               | 3 | no recovery plan nothing
             peer-site add east https://127.0.0.1:1                   | 4 | paired already
             peer-site set west --address https://127.0.0.1:1         | 3 | no peer site west
