@@ -174,6 +174,8 @@ class ArchitectureTest {
                 "ALARM_RECOVERY_PLAN",
                 "ALARM_REPLICATION",
                 "ALARM_RPO",
+                "ALARM_SITE_LEG_LOST",
+                "ALARM_SITE_FROZEN",
                 "ALARM_BACKGROUND_WORK",
                 "ALARM_PERFORMANCE_HISTORY",
                 "ALARM_SITE_BACKUP",

@@ -54,7 +54,9 @@ record PeerRoutes(Sites sites, WitnessLine witnesses) {
         fields.end();
         RecoveryPlanJson.require(subnet.isEmpty() || Subnet.of(subnet) != null, "subnet", "10.9.0.0/24");
         RecoveryPlanJson.require(
-                rate == 0 || rate >= LEAST_BYTES_PER_SECOND, "bytesPerSecond", "0; ≥ " + LEAST_BYTES_PER_SECOND);
+                rate == 0 || rate >= LEAST_BYTES_PER_SECOND,
+                "bytesPerSecond",
+                "10000000 (≥ " + LEAST_BYTES_PER_SECOND + ")");
         RecoveryPlanJson.require(
                 given.isEmpty() || given.matches(Pairing.CODE_FORM), "code", "0123abcd-0123abcd-0123abcd-0123abcd");
         PeerSite peer = new PeerSite(name, address, cluster, subnet, rate, pairing(before, given));
