@@ -3974,7 +3974,7 @@ components:
         takenAt: {type: [string, 'null'], format: date-time}
         sizeBytes: {type: integer, format: int64}
         thisSite: {type: boolean}
-    SealedMessage: {type: object, required: [sealed], properties: {sealed: {type: string}}}
+    SealedMessage: {type: object, required: [sealed], properties: {sealed: {type: string, description: 'Empty: no peer site here has these keys'}}}
     SiteGrants: {type: object, required: [lines], properties: {lines: {type: string}}}
     SiteWitnessChange:
       type: object

@@ -37,7 +37,7 @@ final class PeerLine {
 
     private static final String QUESTION = "question";
     private static final String WORD = "word";
-    private static final int UNAUTHORIZED = 401;
+
     private static final Duration CONNECT = Duration.ofSeconds(3);
     private static final Duration ANSWER = Duration.ofSeconds(8);
     private static final long MOST_BYTES = 16L << 20;
@@ -92,9 +92,7 @@ final class PeerLine {
         try {
             HttpResponse<String> answer = asked.get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
             if (answer.statusCode() != 200) {
-                throw answer.statusCode() == UNAUTHORIZED
-                        ? SiteText.NOT_PAIRED.refusal(peer.name())
-                        : SiteText.UNREACHABLE.refusal(peer.name(), "HTTP " + answer.statusCode());
+                throw SiteText.UNREACHABLE.refusal(peer.name(), "HTTP " + answer.statusCode());
             }
             return parser.parseFrom(Pairing.bytes(key.open(
                     RequestJson.READER.readTree(answer.body()).path("sealed").asText())));
@@ -124,38 +122,34 @@ final class PeerLine {
         return client;
     }
 
+    /**
+     * A stranger gets an empty answer. A refusal would enter the audit each second while two sites are being paired.
+     */
     void answer(Context context, OwnWord own) {
-        PeerSite peer = sites.records().current().peers().stream()
-                .filter(each -> each.pairing().id().equals(context.queryParam("pairing")))
+        String sealed = sites.records().current().peers().stream()
+                .filter(peer -> peer.pairing().id().equals(context.queryParam("pairing")))
                 .findFirst()
-                .orElseThrow(PeerLine::stranger);
-        Pairing keys = peer.pairing();
-        String sealed = context.queryParam(QUESTION) instanceof String asked
-                ? wordFor(peer, opened(keys, asked), own)
-                : sealed(keys.ofHello(box), keys.hello());
+                .map(peer -> context.queryParam(QUESTION) instanceof String asked
+                        ? wordFor(peer, asked, own)
+                        : sealed(peer.pairing().ofHello(box), peer.pairing().hello()))
+                .orElse("");
         Answers.json(context, new Api.SealedMessage().sealed(sealed));
     }
 
-    private String wordFor(PeerSite peer, SiteQuestion question, OwnWord own) {
+    private String wordFor(PeerSite peer, String asked, OwnWord own) {
+        SiteQuestion question;
+        try {
+            question = SiteQuestion.parseFrom(
+                    Pairing.bytes(peer.pairing().incoming(box, QUESTION).open(asked)));
+        } catch (IOException | StorageException forged) {
+            return "";
+        }
         return sealed(
                 peer.pairing().outgoing(box, WORD),
                 own.to(peer, question)
                         .setFormat(FORMAT)
                         .setNonce(question.getNonce())
                         .build());
-    }
-
-    private SiteQuestion opened(Pairing keys, String asked) {
-        try {
-            return SiteQuestion.parseFrom(
-                    Pairing.bytes(keys.incoming(box, QUESTION).open(asked)));
-        } catch (IOException | StorageException forged) {
-            throw stranger();
-        }
-    }
-
-    private static ProblemException stranger() {
-        return SiteText.refusalWith(UNAUTHORIZED, SiteText.STRANGER.of());
     }
 
     private static String sealed(SecretBox key, MessageLite message) {

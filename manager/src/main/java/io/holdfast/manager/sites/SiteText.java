@@ -14,7 +14,6 @@ enum SiteText {
     UNHEARD(
             "The peer site {0} has not been heard lately. Check the link, and try again.",
             "最近没有收到对端站点 {0} 的消息。请检查链路后重试。"),
-    STRANGER("No peer site here has this key. Pair the sites anew.", "本站点没有使用此密钥的对端站点。请重新配对。"),
     NOT_PAIRED(
             "The peer site {0} does not know this one. Add this site there, with the same code.",
             "对端站点 {0} 不认识本站点。请在对端使用同一配对码添加本站点。"),
