@@ -61,6 +61,9 @@ record CostTrials(ReplicationLab lab, SitesFigures figures) {
         double idle = (processorMillis() - before) * 2.0 / millis;
 
         SitePlan plan = lab.plan(List.of(guest));
+        // The first points also pay for the replica's first snapshot.
+        plan.awaitPoint();
+        plan.awaitPoint();
         plan.awaitPoint();
         long begun = now();
         long bytes = SiteLinks.bytes();
