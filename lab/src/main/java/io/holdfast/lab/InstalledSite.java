@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 
 /**
  * A site that is installed from the packages on clean Debian servers. Its datastore is a folder of its only host. In
- * the east, that host is a second server which boots its own kernel, and so has AppArmor.
+ * the east, that host is a second server which boots its own kernel, and so has AppArmor and KVM.
  */
 final class InstalledSite extends LabSite {
     private static final String RELEASE = "trixie";
@@ -113,7 +113,14 @@ final class InstalledSite extends LabSite {
 
     @Override
     List<String> traits() {
-        return slow() ? List.of("confined") : List.of();
+        return slow() ? traitsOfOwnKernel() : List.of();
+    }
+
+    /** Only a machine whose own KVM may not nest offers that server none. */
+    private static List<String> traitsOfOwnKernel() {
+        return Accelerator.here() == Accelerator.forKvmHosts(Path.of("/"))
+                ? List.of("confined", "kvm")
+                : List.of("confined");
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * The program {@code sites/guest.c}, and where it writes what.
  *
  * @param slots places on each of its two disks: a power of two, 64 at least
- * @param rate writes a second, 19 at least; 0: it idles, and ignores its power button
+ * @param rate writes a second; 0: it idles, and ignores its power button
  */
 record NumberedGuest(int slots, int rate) {
     /** It takes five minutes to overwrite a block, so one that is missed stays visible. */
@@ -23,6 +23,8 @@ record NumberedGuest(int slots, int rate) {
     static final NumberedGuest IDLE = new NumberedGuest(64, 0);
 
     /** For emulated hosts. */
+    static final NumberedGuest SLOW = new NumberedGuest(512, 2);
+
     static final NumberedGuest SMALL = new NumberedGuest(512, 19);
 
     static final int BLOCK_BYTES = 4096;

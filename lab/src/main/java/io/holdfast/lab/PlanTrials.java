@@ -91,8 +91,7 @@ final class PlanTrials {
         plan.requireNoCompareUntilHandOver(order, former, figures);
         long started = plan.awaitTakeOver(order, former);
         requireNothingLost(former, plan.guest().boot(), figures);
-        figures.note(
-                "startedOnKvm", oracle.traits(former.vm, plan.primary().name()).contains("kvm") ? 1 : 0);
+
         plan.provePoint();
         plan.requireNoCompare(figures);
         return started - former.lastAt();

@@ -38,7 +38,7 @@ final class PointTrials {
 
     /** A twin that is not replicated tells what the guest would write otherwise. */
     void steady() {
-        NumberedGuest program = sites.slow() ? NumberedGuest.SMALL : NumberedGuest.BUSY;
+        NumberedGuest program = sites.slow() ? NumberedGuest.SLOW : NumberedGuest.BUSY;
         SiteGuest twin = lab.guest(program, 0);
         SitePlan plan = lab.plan(List.of(lab.guest(program, 0)));
         Boot boot = plan.guest().boot();

@@ -79,7 +79,7 @@ final class ReplicationLab implements SitesLab {
 
     /** The guest that these hosts can bear. */
     NumberedGuest usual() {
-        return sites.slow() ? NumberedGuest.SMALL : NumberedGuest.USUAL;
+        return sites.slow() ? NumberedGuest.SLOW : NumberedGuest.USUAL;
     }
 
     /** Starts a guest for this trial. */

@@ -19,6 +19,7 @@ asm(".section .boot, \"ax\"\n"
 extern char tick[];
 
 enum { BLOCK = 4096, WORDS = BLOCK / 4, FIRST_BLOCK = 256, AT_ONCE = 64, BUFFER = 0x10000, QUEUE = 256 };
+enum { SLOWEST_TICKS = 19 };
 enum { SERIAL = 0x3f8, ACPI_STATUS = 0x600, ACPI_ENABLE = 0x602, ACPI_CONTROL = 0x604, POWER_BUTTON = 0x100 };
 
 // A queue of legacy virtio, and behind it the only request.
@@ -133,15 +134,17 @@ void run(void) {
   out8(0x21, 0xfe);
   out16(ACPI_ENABLE, POWER_BUTTON);
   find_disks();
-  ticks(500);
+  // Under KVM on an emulated host, fast ticks would leave it no time for anything else.
+  ticks(RATE > SLOWEST_TICKS ? 500 : SLOWEST_TICKS);
   u32 number = survey(boot);
-  ticks(RATE ? RATE : 19);
+  ticks(RATE > SLOWEST_TICKS ? RATE : SLOWEST_TICKS);
   while (RATE && !(in16(ACPI_STATUS) & POWER_BUTTON)) {
     volatile __seg_fs u32 *words = block(0);
     u32 word = seed(++number, boot);
     words[0] = number, words[1] = boot;
     for (u32 at = 2; at < WORDS; at++) words[at] = word = next(word);
     say(transfer(DISKS + number % 2, 1, slot_of(number), 1) ? 'W' : 'F', 2, (u32[]){boot, number});
+    for (u32 spent = 2 * RATE; spent <= SLOWEST_TICKS; spent += RATE) asm volatile("sti; hlt; cli");
   }
   if (RATE) out16(ACPI_CONTROL, 0x2000);
   for (;;) asm volatile("hlt");
