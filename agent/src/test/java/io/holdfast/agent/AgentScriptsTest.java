@@ -56,7 +56,8 @@ class AgentScriptsTest {
                 "keeper.service",
                 "agent.path",
                 "backup.service",
-                "backup.timer")) {
+                "backup.timer",
+                "witness.service")) {
             write("new/systemd/holdfast-" + unit, "");
         }
     }

@@ -86,8 +86,7 @@ public record RestoreSteps(VolumeMaker volumes, HostCalls hosts, ReadinessDesk r
         }
     }
 
-    /** Whether its guest agent answers now. */
-    public static boolean answers(HostCalls hosts, State state, VmId vm) {
+    boolean answers(State state, VmId vm) {
         Placement placement = state.placements().get(vm);
         Host host =
                 placement == null || !placement.live() ? null : state.hosts().get(placement.servingHost());

@@ -69,7 +69,7 @@ public record RestoreTests(BackupTasks tasks, RestoreSteps steps) {
         steps.start(loop, id);
         job.step = BackupText.AWAITS_GUEST.of();
         long begun = steps.workers().nanos();
-        while (!RestoreSteps.answers(steps.hosts(), loop.state(), id)) {
+        while (!steps.answers(loop.state(), id)) {
             job.check();
             if (steps.workers().nanos() - begun > TimeUnit.MINUTES.toNanos(BOOT_MINUTES)) {
                 throw BackupText.NO_GUEST_AGENT.failure(BOOT_MINUTES);

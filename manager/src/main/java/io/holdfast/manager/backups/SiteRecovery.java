@@ -348,9 +348,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
                                 left.getOrDefault(id, 0),
                                 asked.getOrDefault(id, GroupStart.NEVER),
                                 runs,
-                                runs && RestoreSteps.answers(steps.hosts(), state, id)
-                                        ? clock.getAsLong()
-                                        : GroupStart.NEVER);
+                                runs && steps.answers(state, id) ? clock.getAsLong() : GroupStart.NEVER);
                     },
                     clock.getAsLong());
             var well = forEach(
