@@ -45,7 +45,10 @@ class NumberedGuestTest {
         List<String> command =
                 new ArrayList<>(List.of("qemu-system-x86_64 -nodefaults -display none -m 16 -serial stdio".split(" ")));
         for (int index = 0; index < 2; index++) {
-            command.addAll(List.of("-drive", "if=virtio,format=raw,cache=unsafe,file=" + disk(index)));
+            command.addAll(List.of("-drive", "if=none,id=d" + index + ",format=raw,cache=unsafe,file=" + disk(index)));
+            // QEMU's releases differ in that size.
+            command.addAll(
+                    List.of("-device", "virtio-blk-pci,drive=d" + index + ",queue-size=" + (index == 0 ? 256 : 1024)));
         }
         Process qemu = new ProcessBuilder(command).start();
         try {

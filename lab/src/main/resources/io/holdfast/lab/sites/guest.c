@@ -18,21 +18,19 @@ asm(".section .boot, \"ax\"\n"
     ".org 510; .word 0xaa55; .text");
 extern char tick[];
 
-enum { BLOCK = 4096, WORDS = BLOCK / 4, FIRST_BLOCK = 256, AT_ONCE = 64, BUFFER = 0x10000, QUEUE = 256 };
+enum { BLOCK = 4096, WORDS = BLOCK / 4, FIRST_BLOCK = 256, AT_ONCE = 64, BUFFER = 0x10000 };
 enum { SLOWEST_TICKS = 19 };
 enum { SERIAL = 0x3f8, ACPI_STATUS = 0x600, ACPI_ENABLE = 0x602, ACPI_CONTROL = 0x604, POWER_BUTTON = 0x100 };
 
-// A queue of legacy virtio, and behind it the only request.
-typedef volatile struct __attribute__((aligned(4096))) {
-  struct { u32 address, high, length; u16 flags, next; } parts[QUEUE];
-  u16 no_interrupt, asked, ring[2046];
-  u16 flags, answered;
-  u32 answers[2 * QUEUE + 1];
+// A disk of legacy virtio, with its only request. The device chooses the size of the queue, which has a segment of its own.
+typedef volatile struct {
+  u32 queue, available, used;
   u32 header[4];
   u16 port;
   u8 status;
 } Disk;
 #define DISKS ((Disk *)0x9000)
+#define QUEUE(type, offset) (*(volatile __seg_gs type *)(16 + (offset)))
 
 static void out8(u16 port, u8 value) { asm volatile("outb %0, %1" : : "a"(value), "d"(port)); }
 static void out16(u16 port, u16 value) { asm volatile("outw %0, %1" : : "a"(value), "d"(port) : "memory"); }
@@ -67,6 +65,8 @@ static u32 pci(u32 device, u32 offset) {
   return in32(0xcfc);
 }
 
+static void choose(Disk *disk) { asm volatile("mov %w0, %%gs" : : "r"(disk->queue / 16 - 1) : "memory"); }
+
 // It accepts no feature, so a write is answered only when it is flushed.
 static void find_disks(void) {
   Disk *disk = DISKS;
@@ -74,28 +74,33 @@ static void find_disks(void) {
     if (pci(device, 0) != 0x10011af4) continue;
     out16(0xcfc, pci(device, 4) | 5);
     u16 port = pci(device, 0x10) & ~3;
-    for (u32 at = 0; at < sizeof *disk; at++) ((volatile u8 *)disk)[at] = 0;
-    disk->port = port, disk->no_interrupt = 1;
-    out8(port + 18, 0), out8(port + 18, 3), out32(port + 4, 0);
-    out16(port + 14, 0), out32(port + 8, (u32)disk >> 12), out8(port + 18, 7);
+    out8(port + 18, 0), out8(port + 18, 3), out32(port + 4, 0), out16(port + 14, 0);
+    u32 size = in16(port + 12);
+    disk->port = port, disk->queue = 0x60000 + (disk - DISKS) * 0x10000;
+    disk->available = 16 * size, disk->used = (18 * size + 6 + 4095) & ~4095;
+    choose(disk);
+    for (u32 at = 0; at <= disk->used; at += 4) QUEUE(u32, at) = 0;
+    QUEUE(u16, disk->available) = 1; // No interrupts.
+    out32(port + 8, disk->queue >> 12), out8(port + 18, 7);
     disk++;
   }
 }
 
-static void part(Disk *disk, int index, u32 address, u32 length, u16 flags) {
-  disk->parts[index].address = address, disk->parts[index].length = length;
-  disk->parts[index].flags = flags, disk->parts[index].next = index + 1;
+static void part(int index, u32 address, u32 length, u16 flags) {
+  QUEUE(u32, 16 * index) = address, QUEUE(u32, 16 * index + 8) = length;
+  QUEUE(u16, 16 * index + 12) = flags, QUEUE(u16, 16 * index + 14) = index + 1;
 }
 
 static int transfer(Disk *disk, u32 write, u32 slot, u32 blocks) {
-  disk->header[0] = write, disk->header[2] = (FIRST_BLOCK + slot) * (BLOCK / 512);
-  part(disk, 0, (u32)disk->header, 16, 1);
-  part(disk, 1, BUFFER, blocks * BLOCK, write ? 1 : 3);
-  part(disk, 2, (u32)&disk->status, 1, 2);
-  disk->asked++;
+  choose(disk);
+  disk->header[0] = write, disk->header[2] = (FIRST_BLOCK + slot) * (BLOCK / 512), disk->header[3] = 0;
+  part(0, (u32)disk->header, 16, 1);
+  part(1, BUFFER, blocks * BLOCK, write ? 1 : 3);
+  part(2, (u32)&disk->status, 1, 2);
+  u16 asked = ++QUEUE(u16, disk->available + 2);
   out16(disk->port + 16, 0);
   do asm volatile("sti; hlt; cli" : : : "memory");
-  while (disk->answered != disk->asked);
+  while (QUEUE(u16, disk->used + 2) != asked);
   return disk->status == 0;
 }
 
@@ -134,7 +139,7 @@ void run(void) {
   out8(0x21, 0xfe);
   out16(ACPI_ENABLE, POWER_BUTTON);
   find_disks();
-  // Under KVM on an emulated host, fast ticks would leave it no time for anything else.
+  // Under KVM on an emulated host, each tick is dear.
   ticks(RATE > SLOWEST_TICKS ? 500 : SLOWEST_TICKS);
   u32 number = survey(boot);
   ticks(RATE > SLOWEST_TICKS ? RATE : SLOWEST_TICKS);
