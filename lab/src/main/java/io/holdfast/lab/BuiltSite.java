@@ -15,21 +15,19 @@ import java.util.stream.Stream;
 
 /** A site that runs this build's programs: on {@link LabHost}s, or on one {@link SanHost}. */
 final class BuiltSite extends LabSite {
-    /** Its storage. {@code KVM} is a directory on a host with {@code /dev/kvm}. */
+    /** Its storage. */
     enum Kind {
         DIRECTORY,
         CEPH,
         NFS,
-        SAN,
-        KVM;
+        SAN;
 
         /** @throws LabException when there is no such kind */
         static Kind named(String option, String word) {
             return Arrays.stream(values())
                     .filter(kind -> kind.word().equals(word))
                     .findFirst()
-                    .orElseThrow(
-                            () -> new LabException(option + " " + word + ": it is directory, ceph, nfs, san or kvm"));
+                    .orElseThrow(() -> new LabException(option + " " + word + ": it is directory, ceph, nfs or san"));
         }
 
         String word() {
@@ -146,18 +144,6 @@ final class BuiltSite extends LabSite {
                 InstalledSan.serve(lab.storage(), lab.paths().san().resolve("array.img"));
                 yield Map.of("wwid", InstalledSan.WWID, "thin", true);
             }
-            case KVM -> {
-                SanHost host = smallHost.orElseThrow();
-                String disk = lab.programs().mountPoint().resolve("kvm.img").toString();
-                Shell.run("mkfs.ext4", "-q", disk, "8G");
-                HostSystem.ofThisMachine(lab.programs())
-                        .putOn(
-                                host,
-                                lab.paths().host(host.name()),
-                                List.of("if=virtio,format=raw,file=" + disk),
-                                "modprobe -a virtio_blk ext4; mount --mkdir /dev/vda /srv/vms");
-                yield Map.of("path", "/srv/vms");
-            }
         };
     }
 
@@ -231,7 +217,7 @@ final class BuiltSite extends LabSite {
 
     @Override
     List<String> traits() {
-        return kind == Kind.KVM ? List.of("kvm") : List.of();
+        return List.of();
     }
 
     @Override

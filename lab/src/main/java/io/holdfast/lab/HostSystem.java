@@ -57,19 +57,13 @@ record HostSystem(Programs programs, String release) {
 
     /** The host boots this system from now on, and logs to that folder. */
     void putOn(SanHost host, Path logs) {
-        putOn(host, logs, List.of(), "true");
-    }
-
-    /** The same with drives, and a script that runs before its agent. */
-    void putOn(SanHost host, Path logs, List<String> drives, String script) {
         List<String> options = new ArrayList<>(List.of("out=" + logs, CPU, PRIORITY));
         if (foreign()) {
             options.add("root=" + base().resolve("ready") + ":" + base().resolve("clean"));
             options.add("show=" + programs.home());
             options.add("show=" + System.getProperty("java.home"));
         }
-        options.addAll(drives);
-        host.equip(kernel(), options, script);
+        host.equip(kernel(), options, "true");
     }
 
     private Path base() {

@@ -58,8 +58,7 @@ final class SitesBench implements Callable<Integer> {
     @Option(
             names = "--source",
             paramLabel = "KIND",
-            description =
-                    "storage of the first site: directory (default), ceph, nfs or san; kvm: a directory on a host with KVM")
+            description = "storage of the first site: directory (default), ceph, nfs or san")
     String source = "directory";
 
     @Option(names = "--target", paramLabel = "KIND", description = "the same for the second site")
