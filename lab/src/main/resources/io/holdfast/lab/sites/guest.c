@@ -22,7 +22,7 @@ enum { BLOCK = 4096, WORDS = BLOCK / 4, FIRST_BLOCK = 256, AT_ONCE = 64, BUFFER 
 enum { SLOWEST_TICKS = 19 };
 enum { SERIAL = 0x3f8, ACPI_STATUS = 0x600, ACPI_ENABLE = 0x602, ACPI_CONTROL = 0x604, POWER_BUTTON = 0x100 };
 
-// A disk of legacy virtio, with its only request. The device chooses the size of the queue, which has a segment of its own.
+// A disk of legacy virtio, with its only request. Its queue lies in a segment of its own.
 typedef volatile struct {
   u32 queue, available, used;
   u32 header[4];
