@@ -3777,6 +3777,7 @@ components:
         file: {type: string, description: Its name in the datastore's directory; no other volume ever has it}
         image: {type: boolean, description: 'Only read: a disc, or an image of which disks are made'}
         format: {type: string, enum: [raw, qcow2]}
+        sharing: {$ref: '#/components/schemas/Sharing'}
         sizeBytes: {type: integer}
         stage: {type: string, enum: [creating, ready, deleting], description: 'Only `ready` ones can be used. What broke off stays `creating` or `deleting` until it is deleted.'}
         usedBytes: {type: integer, description: 'Only in a list with `usage`: what it takes of its datastore, with its snapshots. Absent on Ceph, and until a host has told it'}
@@ -4291,6 +4292,7 @@ components:
           required: [vm, disk]
           properties: {vm: {type: string}, disk: {type: string}}
         format: {type: string, enum: [raw, qcow2], description: 'Default: qcow2. On Ceph only raw.'}
+        sharing: {$ref: '#/components/schemas/Sharing'}
         image: {type: boolean, default: false}
         upload: {type: boolean, description: 'Its content is sent afterwards; default: only for an image'}
     NewDisc:
@@ -4344,6 +4346,7 @@ components:
         diskIops: {type: integer, minimum: 0, maximum: 1000000000, description: At least 10}
         diskBytesPerSecond: {type: integer, minimum: 0, maximum: 1099511627776, description: At least 100 KiB}
         networkBytesPerSecond: {type: integer, minimum: 0, maximum: 4000000000, description: At least 10 KiB}
+    Sharing: {type: string, enum: [none, multi-writer, scsi-reservations], description: 'Whether several VMs may write to it. Each of them must say the same. `multi-writer`: a LUN, a raw file, or a volume that was made so. `scsi-reservations`: a whole iSCSI LUN. Default: `none`'}
     DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata], description: 'Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
     NicModel: {type: string, enum: [virtio, e1000e], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
     Windows: {type: boolean, description: 'The VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
@@ -5939,6 +5942,8 @@ components:
         sizeBytes: {type: integer}
         readOnly: {type: boolean}
         format: {type: string, enum: [raw, qcow2], description: Found out when the VM was created}
+        sharing: {$ref: '#/components/schemas/Sharing'}
+        sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it'}
         address: {type: string, description: 'Where the guest finds it; it stays. `pci-0000:04:00.0` on virtio-blk, else `scsi-0:0:0:UNIT` or `sata-CONTROLLER:PORT`'}
     Nic:
       type: object
@@ -6472,6 +6477,7 @@ components:
         image: {type: string, description: 'Only for a new VM. Name of an image: the new volume begins as a copy of it. The VM is there at once, and starts when the copy is whole.'}
         sizeBytes: {type: integer, description: 'Needed for a new volume. One that exists has its real size, also if this is smaller'}
         readOnly: {type: boolean, default: false, description: True needs a volume that exists}
+        sharing: {$ref: '#/components/schemas/Sharing'}
         allowReplaced: {type: boolean, description: 'The volume may be the old copy that a move has left. Default: false'}
         replaces: {type: string, description: 'Only when it is plugged. One of `vacatedDisks`: the disk gets the id, the address and the boot position of that one.'}
     NewVm:

@@ -211,7 +211,7 @@ public final class DomainXml {
         String format = switch (disk.getFormat()) {
             case DISK_RAW -> "raw";
             case DISK_QCOW2, DISK_OVERLAY, DISK_DRILL -> "qcow2";
-            case DISK_FIRMWARE, UNRECOGNIZED ->
+            case DISK_FIRMWARE, DISK_SHARED, DISK_SHARED_LUN, UNRECOGNIZED ->
                 throw new IllegalArgumentException(
                         "disk " + disk.getDiskId() + " has a format that this agent doesn't know; upgrade it");
         };

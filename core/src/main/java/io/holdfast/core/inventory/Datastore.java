@@ -52,9 +52,12 @@ public record Datastore(
 
     /**
      * The format that a new volume gets here. An RBD image is thin and has snapshots by itself, so it is raw. A raw
-     * logical volume would show its guest what a deleted one has left there.
+     * logical volume would show its guest what a deleted one has left there, so only a shared one is raw, and zeroed.
      */
     public DiskFormat formatFor(DiskFormat wanted) {
+        if (wanted.shared()) {
+            return DiskFormat.SHARED;
+        }
         if (location instanceof Location.San) {
             return DiskFormat.QCOW2;
         }

@@ -29,6 +29,11 @@ public record Disk(
         return id.equals(FIRMWARE);
     }
 
+    /** Other VMs may write to it too. */
+    public boolean shared() {
+        return format.shared();
+    }
+
     /** Both lie in one place. */
     public boolean sameVolume(Disk other) {
         return datastore.equals(other.datastore) && volume.equals(other.volume);

@@ -7,5 +7,14 @@ package io.holdfast.core.inventory;
  */
 public enum DiskFormat {
     RAW,
-    QCOW2
+    QCOW2,
+    /** Raw, and declared for several writers. As a format, that goes wherever the disk goes. */
+    SHARED,
+    /** As {@link #SHARED}, of a whole LUN that takes the guests' SCSI-3 persistent reservations. */
+    SHARED_LUN;
+
+    /** Several VMs may write to it. */
+    public boolean shared() {
+        return this == SHARED || this == SHARED_LUN;
+    }
 }

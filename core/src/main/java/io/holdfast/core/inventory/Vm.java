@@ -159,6 +159,16 @@ public record Vm(
         return displayName.isEmpty() ? name : displayName;
     }
 
+    /** It has a shared disk, so its guest must never stand still and then go on. */
+    public boolean sharesDisks() {
+        for (Disk disk : disks) {
+            if (disk.shared()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The disks that its guest sees. */
     public List<Disk> guestDisks() {
         return disks.stream()

@@ -392,6 +392,8 @@ public final class AgentCommands {
         return switch (format) {
             case RAW -> DiskFormat.DISK_RAW;
             case QCOW2 -> DiskFormat.DISK_QCOW2;
+            case SHARED -> DiskFormat.DISK_SHARED;
+            case SHARED_LUN -> DiskFormat.DISK_SHARED_LUN;
         };
     }
 
