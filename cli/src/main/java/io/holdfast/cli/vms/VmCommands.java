@@ -79,7 +79,7 @@ public final class VmCommands implements Runnable {
                             names = "--disk",
                             paramLabel = "DATASTORE:[VOLUME:]SIZE[:ro]",
                             description =
-                                    "Without a volume a new one is made. Volume: name, file, or LUN number; a name or file needs no size. May be repeated, first boots")
+                                    "Without a volume a new one is made. Volume: name, file, or LUN number; a name or file needs no size. May be repeated, first boots. A shared disk ends with :multi-writer, or a LUN with :scsi-reservations")
                     @Nullable
                     List<String> disks,
             @Option(names = "--allow-replaced", description = ALLOW_REPLACED) boolean allowReplaced,
@@ -114,7 +114,7 @@ public final class VmCommands implements Runnable {
                 .memoryBytes(memory == null ? os.memoryBytes() : root.size("--memory", memory, Bytes::ofDevice))
                 .cluster(cluster.isEmpty() ? null : cluster)
                 .disks(all(disks).stream()
-                        .map(disk -> disk(OperatingSystems.sized(disk, os), allowReplaced))
+                        .map(disk -> DiskOption.read(root, OperatingSystems.sized(disk, os), allowReplaced))
                         .toList())
                 .nics(nics == null ? null : nics.stream().map(VmCommands::nic).toList());
         if (kernel != null) {
@@ -292,7 +292,11 @@ public final class VmCommands implements Runnable {
     @Command(
             name = "plug",
             description = "Adds a disk or a network adapter to a VM; a hot-add while it runs",
-            footer = {"", "Example: vm plug web1 --disk store:50GiB"})
+            footer = {
+                "",
+                "Example: vm plug web1 --disk store:50GiB",
+                "Example: vm plug rac1 --disk store:rac-data:multi-writer"
+            })
     int plug(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Option(
@@ -310,8 +314,9 @@ public final class VmCommands implements Runnable {
                     @Nullable
                     String replaces,
             @Option(names = "--allow-replaced", description = ALLOW_REPLACED) boolean allowReplaced) {
-        List<Api.NewDisk> newDisks =
-                all(disks).stream().map(disk -> disk(disk, allowReplaced)).toList();
+        List<Api.NewDisk> newDisks = all(disks).stream()
+                .map(disk -> DiskOption.read(root, disk, allowReplaced))
+                .toList();
         List<Api.Nic> newNics = all(nics).stream().map(VmCommands::nic).toList();
         if (newDisks.isEmpty() && newNics.isEmpty()) {
             throw root.wrong("say what to add: --disk or --nic");
@@ -516,29 +521,6 @@ public final class VmCommands implements Runnable {
 
     private static List<String> all(@Nullable List<String> repeated) {
         return repeated == null ? List.of() : repeated;
-    }
-
-    private Api.NewDisk disk(String text, boolean allowReplaced) {
-        Api.NewDisk disk = disk(text);
-        return allowReplaced && disk.hasVolume() ? disk.allowReplaced(true) : disk;
-    }
-
-    private Api.NewDisk disk(String text) {
-        String[] parts = text.split(":", -1);
-        // What only looks like a size, as 20GB does, gets the error of a size.
-        if (parts.length == 2 && !parts[1].matches("[A-Za-z].*")) {
-            return new Api.NewDisk().datastore(parts[0]).sizeBytes(root.size("--disk", parts[1], Bytes::ofDevice));
-        }
-        boolean readOnly = parts.length > 2 && parts[parts.length - 1].equals("ro");
-        int named = parts.length - (readOnly ? 1 : 0);
-        if (named < 2 || named > 3) {
-            throw root.wrong("--disk is '" + text + "', but must be DATASTORE:SIZE or DATASTORE:VOLUME[:SIZE][:ro]");
-        }
-        return new Api.NewDisk()
-                .datastore(parts[0])
-                .volume(parts[1])
-                .sizeBytes(named == 2 ? null : Long.valueOf(root.size("--disk", parts[2], Bytes::parse)))
-                .readOnly(readOnly);
     }
 
     static Api.Nic nic(String text) {

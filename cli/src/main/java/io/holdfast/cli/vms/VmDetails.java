@@ -166,6 +166,19 @@ final class VmDetails {
                     View.value(disk.address()));
         }
         disks.print(session.terminal(), "");
+        for (Api.Disk disk : vm.disks()) {
+            if (disk.hasSharing() && !disk.sharing().equals("none")) {
+                List<String> others =
+                        disk.sharedWith().stream().map(Api.Reference::name).toList();
+                session.terminal()
+                        .line(session.words()
+                                .of(
+                                        "vm.sharedDisk",
+                                        disk.id(),
+                                        session.words().code(disk.sharing()),
+                                        others.isEmpty() ? View.NOTHING : String.join(", ", others)));
+            }
+        }
         Table nics = session.table("network", "mac", "slot", "link");
         for (Api.Nic nic : vm.nics()) {
             String link = session.words().of(nic.hasConnected() && !nic.connected() ? "vm.linkDown" : "vm.linkUp");

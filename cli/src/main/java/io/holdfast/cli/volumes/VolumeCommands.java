@@ -51,7 +51,8 @@ public final class VolumeCommands implements Runnable {
             @Option(names = "--datastore", paramLabel = "NAME", required = true) String datastore,
             @Option(names = "--format", paramLabel = "qcow2|raw", description = "Default: qcow2, and raw on Ceph")
                     @Nullable
-                    String format) {
+                    String format,
+            @Mixin SharingOption sharing) {
         long bytes;
         try {
             bytes = Bytes.ofDevice(size);
@@ -63,7 +64,8 @@ public final class VolumeCommands implements Runnable {
                 .datastore(datastore)
                 .name(name)
                 .sizeBytes(bytes)
-                .format(format);
+                .format(format)
+                .sharing(sharing.mode);
         return session.done(session.api().post("/volumes", body.json()), "volume.created", name);
     }
 
@@ -76,7 +78,8 @@ public final class VolumeCommands implements Runnable {
             @Parameters(paramLabel = "NAME", description = "Of the new one") String name,
             @Option(names = "--datastore", paramLabel = "NAME", description = "Default: where the other one is")
                     @Nullable
-                    String datastore) {
+                    String datastore,
+            @Mixin SharingOption sharing) {
         Session session = root.session();
         String where = datastore != null
                 ? datastore
@@ -84,7 +87,8 @@ public final class VolumeCommands implements Runnable {
                         .read(ApiClient.path("volumes", volume), Api.Volume::new)
                         .datastore()
                         .id();
-        Api.NewVolume body = new Api.NewVolume().datastore(where).name(name).copyOf(volume);
+        Api.NewVolume body =
+                new Api.NewVolume().datastore(where).name(name).copyOf(volume).sharing(sharing.mode);
         String id = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new)
                 .id();
         return VolumeProgress.end(session, VolumeProgress.follow(session, id, name), name);
@@ -151,8 +155,9 @@ public final class VolumeCommands implements Runnable {
     int clone(
             @Parameters(paramLabel = "VOLUME") String volume,
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--datastore", paramLabel = "NAME") @Nullable String datastore) {
-        return copy(volume, name, datastore);
+            @Option(names = "--datastore", paramLabel = "NAME") @Nullable String datastore,
+            @Mixin SharingOption sharing) {
+        return copy(volume, name, datastore, sharing);
     }
 
     @Command(name = "show", description = "One disk or ISO")
@@ -170,11 +175,12 @@ public final class VolumeCommands implements Runnable {
                             paramLabel = "DIGITS",
                             defaultValue = "",
                             description = "The SHA-1, SHA-256 or SHA-512 that the file must have")
-                    String checksum)
+                    String checksum,
+            @Mixin SharingOption sharing)
             throws IOException {
         work.requireReadable(file);
         Session session = root.session();
-        String answer = work.send(session, VolumeWork.Content.of(file, checksum), datastore, name, false);
+        String answer = work.send(session, VolumeWork.Content.of(file, checksum), datastore, name, false, sharing.mode);
         return session.done(answer, "volume.sent", name);
     }
 

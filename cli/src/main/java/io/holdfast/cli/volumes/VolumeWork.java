@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** What {@code holdfast volume} and {@code holdfast image} have in common. */
 public record VolumeWork(Holdfast root) {
@@ -48,7 +49,7 @@ public record VolumeWork(Holdfast root) {
                                 Names.both(volume.name(), volume.displayName()),
                                 View.value(volume.datastore().name()),
                                 View.size(volume.sizeBytes()),
-                                View.code(session, format),
+                                View.code(session, shared(volume) ? volume.sharing() : format),
                                 volume.progress().usable()
                                         ? Cell.of(session.words()
                                                 .of(
@@ -65,6 +66,10 @@ public record VolumeWork(Holdfast root) {
                     }
                     output.print(session, table, "none.volumes");
                 });
+    }
+
+    private static boolean shared(Api.Volume volume) {
+        return volume.sharing().equals("multi-writer");
     }
 
     private static String users(Api.Volume volume) {
@@ -96,6 +101,7 @@ public record VolumeWork(Holdfast root) {
                         .add("volumeFile", volume.file())
                         .add("size", Bytes.text(volume.sizeBytes()))
                         .add("format", volume.format())
+                        .add("sharing", shared(volume) ? session.words().code(volume.sharing()) : "")
                         .add(
                                 "stage",
                                 (session.words().code(volume.stage()) + " "
@@ -225,7 +231,14 @@ public record VolumeWork(Holdfast root) {
     /** Announces a volume, sends it, and compares the checksums; what the manager says of it. */
     public String send(Session session, Content content, String datastore, String called, boolean image)
             throws IOException {
+        return send(session, content, datastore, called, image, null);
+    }
+
+    String send(
+            Session session, Content content, String datastore, String called, boolean image, @Nullable String sharing)
+            throws IOException {
         Api.NewVolume body = newVolume(session, datastore, called)
+                .sharing(sharing)
                 .sizeBytes(content.size())
                 .image(image)
                 .upload(true);

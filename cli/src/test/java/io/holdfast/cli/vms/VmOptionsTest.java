@@ -27,6 +27,22 @@ class VmOptionsTest {
     }
 
     @Test
+    void aDiskIsSharedOnlyByItsLastWord() {
+        String create = "vm create a --cpu 1 --memory 1GiB --disk ";
+        assertThat(sent(create + "s:1MiB:multi-writer")).contains("'sharing':'multi-writer','sizeBytes':1048576");
+        assertThat(sent(create + "s:data:multi-writer")).contains("'sharing':'multi-writer','volume':'data'");
+        assertThat(sent(create + "s:3:scsi-reservations")).contains("'sharing':'scsi-reservations','volume':'3'");
+        assertThat(sent(create + "s:multi-writer --disk s:3:ro"))
+                .contains("'volume':'3','readOnly':true")
+                .doesNotContain("sharing");
+        try (RecordedServer server = new RecordedServer()) {
+            assertThat(Run.of(server, "vm plug a --disk s:data:ro:multi-writer").err())
+                    .contains("A shared disk ends with");
+            assertThat(server.requests()).isEmpty();
+        }
+    }
+
+    @Test
     void aRangeOfDaysMayCrossTheWeekend() {
         assertThat(sent("vm schedule a --stop 19:00 --days sat-mon,wed"))
                 .contains("'stop':'19:00'", "['saturday','sunday','monday','wednesday']");
