@@ -19,6 +19,7 @@ OPTIONS: Json = {
             "size_gib": {"type": "int"},
             "image": TEXT,
             "volume": TEXT,
+            "sharing": {**TEXT, "choices": ["multi-writer", "scsi-reservations"]},
         },
         "mutually_exclusive": [("image", "volume")],
         "required_one_of": [("size_gib", "image", "volume")],
@@ -58,7 +59,7 @@ def _disk(manager: Manager, disk: Json) -> Json:
     datastore, volume = disk["datastore"], disk["volume"]
     if volume:
         datastore, volume = volumes.place(manager, datastore, volume)
-    return given(datastore=datastore, image=disk["image"], volume=volume, sizeBytes=size)
+    return given(datastore=datastore, image=disk["image"], volume=volume, sizeBytes=size, sharing=disk["sharing"])
 
 
 def _cloud_init(seed: Json) -> Json:

@@ -60,6 +60,7 @@ options:
       size_gib: {description: An image or a volume brings its own., type: int}
       image: {description: It begins as a copy of this image or template., type: str}
       volume: {description: 'A volume, file or LUN that exists.', type: str}
+      sharing: {description: Several VMs write to it., type: str, choices: [multi-writer, scsi-reservations]}
   nics:
     description: Of a new VM. M(holdfast.cluster.vm_nic) changes them later.
     type: list

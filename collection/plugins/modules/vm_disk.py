@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ..module_utils import volumes
 from ..module_utils.manager import Json, Missing, Refusal, path
-from ..module_utils.task import GIB, Task, run
+from ..module_utils.task import GIB, Task, given, run
 
 DOCUMENTATION = r"""
 module: vm_disk
@@ -30,6 +30,7 @@ options:
     default: present
   datastore: {description: Of a new volume., type: str}
   size_gib: {description: A smaller disk grows to this., type: int}
+  sharing: {description: Several VMs write to it. Each must say so., type: str, choices: [multi-writer]}
 """
 
 EXAMPLES = r"""
@@ -51,6 +52,7 @@ OPTIONS: Json = {
     "state": {"type": "str", "choices": ["present", "detached", "absent"], "default": "present"},
     "datastore": {"type": "str"},
     "size_gib": {"type": "int"},
+    "sharing": {"type": "str", "choices": ["multi-writer"]},
 }
 
 
@@ -68,6 +70,8 @@ def work(task: Task) -> Json:
     if present is None:
         create(task, vm)
     else:
+        if task.options["sharing"] not in (None, present.get("sharing")):
+            raise Refusal('This is no multi-writer disk. Make one of it with "holdfast volume copy --sharing".')
         grow = must_grow(task, present, volume)
         if disk is None and volume is not None:
             task.differs("state", "detached", "present")
@@ -116,7 +120,7 @@ def create(task: Task, vm: Json) -> None:
         raise Missing("volume", f"{name} (a new one needs datastore and size_gib)")
     task.differs("state", "absent", "present")
     request = {"cluster": vm["cluster"]["id"], "datastore": datastore, "name": name, "sizeBytes": size * GIB}
-    volume = task.write("POST", "/volumes", request)
+    volume = task.write("POST", "/volumes", given(**request, sharing=task.options["sharing"]))
     if task.check_mode:
         return
     try:
@@ -134,7 +138,7 @@ def create(task: Task, vm: Json) -> None:
 
 def plug(task: Task, vm: Json, volume: Json) -> None:
     body = {"datastore": volume["datastore"]["id"], "volume": volume["id"], "readOnly": volume["image"]}
-    task.write("POST", path("vms", vm["id"], "disks"), body)
+    task.write("POST", path("vms", vm["id"], "disks"), given(**body, sharing=task.options["sharing"]))
 
 
 def remove(task: Task, vm: Json, disk: Json | None, volume: Json | None) -> None:

@@ -25,4 +25,22 @@ class AnsibleTest {
             assertThat(ansible.writes()).isPositive().isEqualTo(written);
         }
     }
+
+    @Test
+    void twoVmsGetOneSharedDisk(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            new Ansible(rig).playbook("""
+                    - hosts: localhost
+                      gather_facts: false
+                      tasks:
+                        - holdfast.cluster.vm:
+                            {name: a, cpu_cores: 1, memory_mib: 128, state: stopped, disks: [{datastore: store, size_gib: 1}]}
+                        - holdfast.cluster.vm_disk: {vm: a, name: data, datastore: store, size_gib: 1, sharing: multi-writer}
+                        - holdfast.cluster.vm:
+                            {name: b, cpu_cores: 1, memory_mib: 128, disks: [{datastore: store, volume: data, sharing: multi-writer}]}
+                    """).succeeds();
+            assertThat(rig.get("/vms/a").at("/disks/1/sharedWith/0/name").asText())
+                    .isEqualTo("b");
+        }
+    }
 }

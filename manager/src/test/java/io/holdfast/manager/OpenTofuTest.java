@@ -31,4 +31,20 @@ class OpenTofuTest {
             assertThat(rig.agents.files).isEqualTo(files);
         }
     }
+
+    @Test
+    void aSharedVolumeIsGivenToTwoVmsAndNoImportedVmOwnsIt(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            Tofu tofu = new Tofu(rig).write(AutomationRig.example("shared-disks", "hcl", 0));
+            tofu.apply().succeeds();
+            assertThat(rig.get("/vms/rac1").at("/disks/1/sharedWith/0/name").asText())
+                    .isEqualTo("rac2");
+            tofu.plansNothing();
+
+            String last = "holdfast_vm.rac[\"rac2\"]";
+            tofu.run("state", "rm", last).succeeds();
+            tofu.run("import", last, "rac2").succeeds();
+            assertThat(tofu.state()).containsPattern("\"volume\": ?\"rac-data\"");
+        }
+    }
 }

@@ -63,7 +63,7 @@ record DiskStates(Connection manager, Api.Vm vm, List<Api.Volume> volumes) {
 
     private ObjectNode imported(Api.Disk disk) {
         ObjectNode block = plugged(disk, Values.object().put("label", disk.id()));
-        boolean own = !disk.readOnly() && volume(disk) != null;
+        boolean own = !disk.readOnly() && VmDisks.sharing(block) == null && volume(disk) != null;
         return (own ? block : block.put("volume", name(disk))).put("owned", own);
     }
 
@@ -82,7 +82,7 @@ record DiskStates(Connection manager, Api.Vm vm, List<Api.Volume> volumes) {
         if (Values.given(known.path("volume")) && (!same || known.path("volume").equals(known.path("volume_name")))) {
             block.put("volume", name(disk));
         }
-        Drift.note(known, block, "datastore", "size_gib", "read_only", "volume");
+        Drift.note(known, block, "datastore", "size_gib", "read_only", "sharing", "volume");
         return same ? block : Drift.note(known, block.put("owned", false), "volume_id");
     }
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The disks of a VM. A disk is known by its label: by its position, a removal would hit the wrong one. */
 final class VmDisks {
+    static final String UNSHARED = "none";
     static final Block DISK = Block.many(
             "disk",
             "A disk. A new VM boots from the first one.",
@@ -38,6 +39,10 @@ final class VmDisks {
             text("image", "In a new VM, the disk begins as a copy of this image."),
             text("volume", "A volume, file or LUN that exists. It outlives the VM."),
             flag("read_only", "Only with volume.").orElse(false).at("/readOnly"),
+            text("sharing", "Several VMs write to it, and each says so. Only with volume.")
+                    .oneOf(UNSHARED, "multi-writer", "scsi-reservations")
+                    .orElse(UNSHARED)
+                    .at("/sharing"),
             text("id", "Its id in the VM, such as disk0; empty: somebody has unplugged it.")
                     .computed(),
             text("volume_id", "Of its volume; empty for a plain file or LUN.").computed(),
@@ -62,11 +67,23 @@ final class VmDisks {
             if (Values.given(disk.path("image")) && Values.given(disk.path("volume"))) {
                 throw new Refusal("Wrong disk", "The disk " + label + " has both image and volume. Take one out.");
             }
+            if (sharing(disk) != null && Values.absent(disk.path("volume"))) {
+                throw new Refusal(
+                        "Wrong disk",
+                        "The shared disk " + label
+                                + " must outlive this VM. Make a holdfast_volume with sharing, and name it as volume.");
+            }
             if (disk.path("read_only").asBoolean() && Values.absent(disk.path("volume"))) {
                 throw new Refusal(
                         "Wrong disk", "Nobody could fill the disk " + label + ". Add volume, or take read_only out.");
             }
         }
+    }
+
+    /** Null for what is not shared: an older manager refuses the field. */
+    static @Nullable String sharing(JsonNode diskOrVolume) {
+        String mode = Values.text(diskOrVolume, "sharing");
+        return mode.isEmpty() || mode.equals(UNSHARED) ? null : mode;
     }
 
     static void plan(Change change) {
@@ -142,6 +159,12 @@ final class VmDisks {
                     "A disk keeps its volume",
                     name + " can change neither volume nor read_only. Give the new one another label.");
         }
+        if (edited.test("sharing")) {
+            throw new Refusal(
+                    "A disk keeps its sharing",
+                    name + " has sharing = " + prior.path("sharing")
+                            + ". Write that, or remove the block, and add it again in a second apply.");
+        }
         if (takenOver) {
             change.requireConsent(name + " names no volume any more, so " + Values.text(prior, "volume_name")
                     + " would be deleted with the VM.");
@@ -175,7 +198,8 @@ final class VmDisks {
 
     /** A volume that has moved is taken where it lies now, and never its old copy. */
     static Api.NewDisk request(Connection manager, JsonNode disk) {
-        Api.NewDisk request = new Api.NewDisk(DISK.request(disk))
+        Api.NewDisk request = new Api.NewDisk(DISK.request(disk).without("sharing"))
+                .sharing(sharing(disk))
                 .datastore(Values.text(disk, "datastore"))
                 .image(disk.path("image").textValue())
                 .volume(disk.path("volume").textValue());

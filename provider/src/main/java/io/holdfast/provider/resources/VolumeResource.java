@@ -33,6 +33,10 @@ record VolumeResource(Connection manager) implements Resource {
             flag("image", "It is only read: a disc, or what disks are made of.")
                     .orElse(false)
                     .at("/image"),
+            text("sharing", "Several VMs may write to it.")
+                    .oneOf(VmDisks.UNSHARED, "multi-writer")
+                    .orElse(VmDisks.UNSHARED)
+                    .at("/sharing"),
             text("url", "It is fetched from this web server."),
             text("checksum", "The SHA-1, SHA-256 or SHA-512 of what is fetched."),
             text("copy_of", "It is a copy of this volume. An image of a VM's first disk is a template."),
@@ -78,7 +82,7 @@ record VolumeResource(Connection manager) implements Resource {
                             + Values.text(change.prior(), "replaced_by")
                             + ". Take this resource out of the state, and import that volume.");
         }
-        change.guard("name", "datastore", "image");
+        change.guard("name", "datastore", "image", "sharing");
         for (String origin : List.of("url", "checksum", "copy_of")) {
             change.guardOrigin(origin, change.prior().path(origin), planned.path(origin));
         }
@@ -100,7 +104,8 @@ record VolumeResource(Connection manager) implements Resource {
         ObjectNode planned = change.planned();
         Api.Datastore datastore =
                 new Api.Datastore(manager.get(ApiClient.path("datastores", Values.text(planned, "datastore"))));
-        Api.NewVolume request = new Api.NewVolume(SCHEMA.request(planned))
+        Api.NewVolume request = new Api.NewVolume(SCHEMA.request(planned).without("sharing"))
+                .sharing(VmDisks.sharing(planned))
                 .cluster(datastore.cluster().id())
                 .datastore(datastore.id())
                 .url(planned.path("url").textValue())

@@ -147,6 +147,14 @@ class PlansTest {
     }
 
     @Test
+    void noVmOwnsASharedDiskAndNoPlanChangesItsSharing() {
+        refused(DISKS.replace("20}", "20, 'sharing': 'multi-writer'}"), "must outlive this VM");
+        refused(DISKS.replace("20}", "20, 'volume': 'b', 'sharing': 'multi-writer'}"), "second apply");
+        assertThatThrownBy(() -> plan("volume", "{'name': 'db'}", "'sharing': 'multi-writer'"))
+                .hasMessageContaining("A change of sharing would delete");
+    }
+
+    @Test
     void aCardKeepsItsAddress() {
         assertThat(macs("{'network': 'back'}")).containsExactly("52:54:00:00:00:02");
         assertThat(macs("{'network': 'new'}, {'network': 'front'}"))
