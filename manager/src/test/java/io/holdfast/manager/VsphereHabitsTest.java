@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What a real vSphere does to an import: before the shutdown, and in the middle of a copy. */
@@ -53,10 +52,6 @@ class VsphereHabitsTest extends VsphereRig {
         }
         Path raw = Files.write(directory.resolve(key + ".raw"), content);
         vsphere.ask("equip", "web", "disk", key, raw);
-    }
-
-    private TwinTransfers.Arrival arrival() {
-        return await().atMost(Duration.ofMinutes(5)).until(agents.transfers.arrivals::poll, Objects::nonNull);
     }
 
     private void runsWhileItIsCopied() {

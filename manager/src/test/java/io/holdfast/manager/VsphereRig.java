@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,10 @@ abstract class VsphereRig {
             assertThat(now.at(pointer).asText()).as("%s", now).isEqualTo(value);
         });
         return manager.get(path).body().toString();
+    }
+
+    TwinTransfers.Arrival arrival() {
+        return await().atMost(Duration.ofMinutes(5)).until(agents.transfers.arrivals::poll, Objects::nonNull);
     }
 
     void nothingIsHere() {

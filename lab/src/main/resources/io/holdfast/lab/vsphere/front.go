@@ -64,6 +64,7 @@ type front struct {
 	failures       int64
 	failsWith      int
 	lacks          string // a privilege
+	bare           bool
 }
 
 // Counts a sign-in, and says whether it is taken.
@@ -183,6 +184,11 @@ func (f *front) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		f.tellPrivileges(w, body)
 		return
 	}
+	if f.unsupported(body) {
+		w.WriteHeader(http.StatusInternalServerError)
+		fmt.Fprint(w, "<Envelope><Body><Fault><faultstring>not supported</faultstring></Fault></Body></Envelope>")
+		return
+	}
 	r.Body = io.NopCloser(strings.NewReader(body))
 	f.behind.ServeHTTP(w, r)
 	if said := deed.FindStringSubmatch(body); said != nil {
@@ -191,6 +197,14 @@ func (f *front) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		defer f.Unlock()
 		f.deeds = append(f.deeds, fmt.Sprint(said[1], ":", vm.(*simulator.VirtualMachine).Name, ":", time.Now().UnixMilli()))
 	}
+}
+
+func (f *front) unsupported(body string) bool {
+	f.Lock()
+	defer f.Unlock()
+	said := deed.FindStringSubmatch(body)
+	return said != nil && said[1] == "CreateSnapshot_Task" && sharing[said[2]] ||
+		f.bare && strings.Contains(body, "<QueryEvents ")
 }
 
 // The simulator grants all of them.
@@ -233,8 +247,8 @@ func (f *front) serveFile(w http.ResponseWriter, r *http.Request) {
 func (f *front) status(name, datastore string) (status int, isDisk bool) {
 	f.Lock()
 	defer f.Unlock()
-	vm, kind := owner("[" + datastore + "] " + name)
-	if _, err := os.Stat(file(name)); vm == nil || err != nil {
+	users, kind := owners("[" + datastore + "] " + name)
+	if _, err := os.Stat(file(name)); users == nil || err != nil {
 		return http.StatusNotFound, false
 	}
 	if kind != "diskExtent" {
@@ -244,8 +258,10 @@ func (f *front) status(name, datastore string) (status int, isDisk bool) {
 		f.failures--
 		return f.failsWith, true
 	}
-	if vm.Runtime.PowerState == types.VirtualMachinePowerStatePoweredOn && (snapshots(vm) == 0 || datastore == vmfs6) {
-		return http.StatusInternalServerError, true
+	for _, vm := range users {
+		if vm.Runtime.PowerState == types.VirtualMachinePowerStatePoweredOn && (snapshots(vm) == 0 || datastore == vmfs6) {
+			return http.StatusInternalServerError, true
+		}
 	}
 	return http.StatusOK, true
 }

@@ -139,17 +139,20 @@ func addDatastores() {
 	}
 }
 
-// The VM that has a file, such as "[datastore] web.vmdk", and the kind of that file.
-func owner(path string) (*simulator.VirtualMachine, string) {
+// The VMs that have a file, such as "[datastore] web.vmdk", and the kind of that file.
+func owners(path string) (found []*simulator.VirtualMachine, kind string) {
 	for _, each := range simulator.Map.All("VirtualMachine") {
 		for _, listed := range each.(*simulator.VirtualMachine).LayoutEx.File {
 			if listed.Name == path {
-				return each.(*simulator.VirtualMachine), listed.Type
+				found, kind = append(found, each.(*simulator.VirtualMachine)), listed.Type
 			}
 		}
 	}
-	return nil, ""
+	return found, kind
 }
+
+// The VMs with a multi-writer disk or a shared bus, by their ids. vSphere takes no snapshot of such a disk.
+var sharing = map[string]bool{}
 
 func disks(vm *simulator.VirtualMachine) (found []*types.VirtualDisk) {
 	for _, device := range vm.Config.Hardware.Device {
@@ -189,6 +192,10 @@ func place(vm *simulator.VirtualMachine, datastore, ending string) {
 		}
 		layout.Disk = append(layout.Disk, types.VirtualMachineFileLayoutExDiskLayout{Key: disk.Key,
 			Chain: []types.VirtualMachineFileLayoutExDiskUnit{{FileKey: keys}}})
+	}
+	store := simulator.Map.Get(*datastores[datastore]).(*simulator.Datastore)
+	if simulator.FindReference(store.Vm, vm.Self) == nil {
+		store.Vm = append(store.Vm, vm.Self)
 	}
 	vm.LayoutEx, vm.Config.ChangeVersion = layout, time.Now().String()
 }
@@ -272,7 +279,23 @@ func equip(vm *simulator.VirtualMachine, what string, more []string) {
 		controller := new(types.ParaVirtualSCSIController)
 		controller.BusNumber, controller.SharedBus = 1, types.VirtualSCSISharingPhysicalSharing
 		add(controller, 1001, "SCSI controller 1")
-		disks(vm)[0].ControllerKey = 1001
+		disks(vm)[0].ControllerKey, sharing[vm.Self.Value] = 1001, true
+	case "multiWriter": // key, file, and where that is said: flag, option or nowhere. VMs with one file have one disk.
+		disk := new(types.VirtualDisk)
+		fill(disk, filepath.Base(more[1]), more[1])
+		// Its content id never changes: nothing in one member tells that another has written.
+		backing(disk).Uuid, backing(disk).EagerlyScrub = more[1], yes
+		disk.UnitNumber, sharing[vm.Self.Value] = types.NewInt32(int32(number(more[0])-2000)), true
+		if more[2] == "flag" {
+			backing(disk).Sharing = string(types.VirtualDiskSharingSharingMultiWriter)
+		} else if more[2] == "option" {
+			equip(vm, "option", []string{fmt.Sprint("scsi0:", *disk.UnitNumber, ".sharing"), "multi-writer"})
+		}
+		add(disk, int32(number(more[0])), "Shared disk")
+		place(vm, usual, flat)
+	case "rdm": // in the place of its first disk
+		disks(vm)[0].Backing = &types.VirtualDiskRawDiskMappingVer1BackingInfo{CompatibilityMode: "physicalMode",
+			VirtualDeviceFileBackingInfo: backing(disks(vm)[0]).VirtualDeviceFileBackingInfo}
 	case "mode": // of its first disk
 		backing(disks(vm)[0]).DiskMode = more[0]
 	default:
@@ -327,6 +350,8 @@ func obey(words []string, f *front, client *govmomi.Client) any {
 		place(named(words[1]), words[2], append(words, flat)[3])
 	case "equip": // VM, and see there
 		equip(named(words[1]), words[2], words[3:])
+	case "esxi": // it keeps no events from now on, as a bare host
+		f.bare = true
 	case "lack": // a privilege
 		f.lacks = words[1]
 	case "password": // the new one

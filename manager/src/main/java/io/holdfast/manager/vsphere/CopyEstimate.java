@@ -43,6 +43,7 @@ record CopyEstimate(VsphereClient client, Workers workers) {
         long rate = measured > 0 ? measured : USUAL_BYTES_PER_SECOND;
         long bytes = vms.stream()
                 .flatMap(vm -> vm.disks().stream())
+                .distinct()
                 .mapToLong(VsphereVm.FlatDisk::sizeBytes)
                 .sum();
         return new Api.CopyEstimate()

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * What an import is to make. It is stored, so that the next leader can go on.
  *
  * @param id also that of its task
- * @param volumes one for each disk of the source, in their order
+ * @param volumes one for each disk of the source, in their order, but none for a shared disk that another import of its
+ *     wave copies
  * @param later volumes that are made when the VM is there: its firmware volume
  * @param vm with these volumes
  * @param drivers null: the guest stays as it is
@@ -43,6 +44,18 @@ record ImportOrder(
     /** The VM does not wait for its data. */
     boolean atOnce() {
         return volumes.stream().anyMatch(Volume::overlay);
+    }
+
+    /** Which disk of the original goes into this volume. */
+    int diskOf(Volume volume) {
+        return vm.guestDisks().stream().map(volume::is).toList().indexOf(true);
+    }
+
+    /** The other import copies a shared disk of this VM. */
+    boolean needs(ImportOrder other) {
+        return vm.sharesDisks()
+                && !other.id.equals(id)
+                && other.volumes.stream().anyMatch(volume -> diskOf(volume) >= 0);
     }
 
     List<Volume> converted() {

@@ -156,11 +156,16 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
         for (ImportOrder order : sources.keySet()) {
             requests.addAll(adding(order));
             requests.add(new Request.StartVm(order.vm().id()));
-            long whole = order.volumes().stream().mapToLong(Volume::sizeBytes).sum();
-            double share = (double) Objects.requireNonNull(sources.get(order)).takenBytes() / Math.max(1, whole);
-            order.volumes()
-                    .forEach(volume -> needed.merge(
-                            VolumeRoutes.datastore(state, volume), (long) (share * volume.sizeBytes()), Long::sum));
+            VsphereVm source = Objects.requireNonNull(sources.get(order));
+            long whole = source.disks().stream()
+                    .mapToLong(VsphereVm.FlatDisk::sizeBytes)
+                    .sum();
+            double share = (double) source.takenBytes() / Math.max(1, whole);
+            for (Volume volume : order.volumes()) {
+                // A multi-writer disk is thick, whichever member vSphere counts it for.
+                long bytes = volume.format().shared() ? volume.sizeBytes() : (long) (share * volume.sizeBytes());
+                needed.merge(VolumeRoutes.datastore(state, volume), bytes, Long::sum);
+            }
         }
         // QEMU's copy stops at no limit, and a full datastore pauses every guest there.
         needed.forEach((datastore, bytes) -> {

@@ -184,6 +184,10 @@ final class ImportRoutes {
         /** Changes nothing. */
         ImportOrder order(Context context, VsphereVm source, StoredLogin login, ImportOrder.Release release)
                 throws InterruptedException {
+            if (!source.shared().isEmpty()) {
+                throw VsphereText.SHARED_NEEDS_WAVE.asDiskKind(
+                        source.name(), source.group().names());
+            }
             boolean atOnce = release == ImportOrder.Release.SHUT_DOWN;
             Api.NewVm definition =
                     source.definition(name, _ -> datastore, networks).folder(folder);

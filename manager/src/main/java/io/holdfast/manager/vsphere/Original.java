@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id its managed object id
  * @param shutDown the import has asked it to shut down
  * @param baseline null: its disks are not yet known to rest
+ * @param members ids of the VMs that have its multi-writer disks, its own too; empty: it has no such disk
  */
 record Original(
         StoredLogin login,
@@ -20,7 +21,8 @@ record Original(
         List<VsphereVm.FlatDisk> disks,
         boolean shutDown,
         @Nullable Baseline baseline,
-        Trust trust) {
+        Trust trust,
+        List<String> members) {
     /**
      * How it was when its disks came to rest. See {@link VsphereClient#lastStart} and {@link VsphereDisks#contents}.
      */
@@ -36,23 +38,23 @@ record Original(
     }
 
     Original askedToShutDown() {
-        return new Original(login, id, name, datacenterPath, disks, true, baseline, trust);
+        return new Original(login, id, name, datacenterPath, disks, true, baseline, trust, members);
     }
 
     Original with(Baseline resting) {
-        return new Original(login, id, name, datacenterPath, disks, shutDown, resting, trust);
+        return new Original(login, id, name, datacenterPath, disks, shutDown, resting, trust, members);
     }
 
     Original with(Trust other) {
-        return new Original(login, id, name, datacenterPath, disks, shutDown, baseline, other);
+        return new Original(login, id, name, datacenterPath, disks, shutDown, baseline, other, members);
     }
 
     Original with(StoredLogin other) {
-        return new Original(other, id, name, datacenterPath, disks, shutDown, baseline, trust);
+        return new Original(other, id, name, datacenterPath, disks, shutDown, baseline, trust, members);
     }
 
     Original at(String datacenter, List<VsphereVm.FlatDisk> moved) {
-        return new Original(login, id, name, datacenter, moved, shutDown, baseline, trust);
+        return new Original(login, id, name, datacenter, moved, shutDown, baseline, trust, members);
     }
 
     /** One of its files, for a host. */

@@ -22,10 +22,14 @@ record OriginalVm(VsphereSession session, Original original) {
     private static final int TASK_LOOKS = 7200;
 
     private VsphereData read(String... more) throws InterruptedException {
+        return readVm(original.id(), more);
+    }
+
+    private VsphereData readVm(String id, String... more) throws InterruptedException {
         String[] properties = Stream.concat(Stream.of(VsphereVm.POWER, VsphereVm.CONNECTION), Stream.of(more))
                 .toArray(String[]::new);
         return session.ask(client -> {
-            VsphereData vm = client.object(TYPE, original.id(), properties);
+            VsphereData vm = client.object(TYPE, id, properties);
             // An expired session may get an answer without values.
             if (!vm.property(VsphereVm.POWER).present()) {
                 throw VsphereText.REFUSES.refusal(VsphereVm.POWER, original.name());
@@ -130,7 +134,27 @@ record OriginalVm(VsphereSession session, Original original) {
         if (!now.are(original.disks())) {
             throw VsphereText.CHANGED.refusal(original.name());
         }
-        return baseline(now);
+        // The events first: a member that starts in between is then seen in one of the two.
+        Original.Baseline baseline = baseline(now);
+        requireMembersOff(now);
+        return baseline;
+    }
+
+    /** Any VM that has a multi-writer disk can change it, also one that got it after the check. */
+    private void requireMembersOff(VsphereDisks now) throws InterruptedException {
+        for (String id : original.members()) {
+            VsphereData member = readVm(id, "name");
+            if (!member.property(VsphereVm.CONNECTION).text().equals("connected")) {
+                throw VsphereText.HOST_AWAY.refusal(member.property("name").text());
+            }
+            if (!VsphereVm.off(member)) {
+                throw VsphereText.SHARED_CHANGED.refusal(original.name());
+            }
+        }
+        if (!original.members()
+                .containsAll(session.ask(client -> SharedVmdks.of(client, now)).ids())) {
+            throw VsphereText.SHARED_CHANGED.refusal(original.name());
+        }
     }
 
     private Original.Baseline baseline(VsphereDisks now) throws InterruptedException {
@@ -157,7 +181,9 @@ record OriginalVm(VsphereSession session, Original original) {
     }
 
     private long lastStart() throws InterruptedException {
-        return session.ask(client -> client.lastStart(original.id()));
+        return session.ask(client -> original.members().isEmpty()
+                ? client.lastStart(original.id())
+                : SharedVmdks.lastStart(client, original.members()));
     }
 
     private VsphereFiles files(VsphereClient client) {
@@ -198,7 +224,8 @@ record OriginalVm(VsphereSession session, Original original) {
         if (original.trust() == Original.Trust.SPOILT
                 || hasRun(release, true)
                 || (release != ImportOrder.Release.SNAPSHOT && !asAtRest())) {
-            throw VsphereText.CHANGED.refusal(original.name());
+            throw (original.members().isEmpty() ? VsphereText.CHANGED : VsphereText.SHARED_CHANGED)
+                    .refusal(original.name());
         }
     }
 
@@ -207,6 +234,7 @@ record OriginalVm(VsphereSession session, Original original) {
         if (!now.vm().property(VsphereVm.CONNECTION).text().equals("connected")) {
             throw VsphereText.HOST_AWAY.refusal(original.name());
         }
+        requireMembersOff(now);
         Original.Baseline before = Objects.requireNonNull(original.baseline());
         return VsphereVm.off(now.vm())
                 && now.are(original.disks())

@@ -36,6 +36,7 @@ final class Perseverance {
             VsphereText.UNREACHABLE.code(), ProblemText.UPLOAD_BROKE_OFF.code(), ProblemText.VOLUME_NO_HOST.code());
     private static final Set<String> WORTHLESS = Set.of(
             VsphereText.CHANGED.code(),
+            VsphereText.SHARED_CHANGED.code(),
             VsphereText.RUNS.code(),
             VsphereText.OLD_AGENT.code(),
             TaskText.VOLUME_GONE.code());

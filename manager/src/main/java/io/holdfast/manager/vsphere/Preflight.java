@@ -61,6 +61,9 @@ final class Preflight {
                 .anyMatch(disk -> datastore(disk).property("parent").kind().equals("StoragePod"))) {
             notes.add(VsphereText.STORAGE_DRS.of());
         }
+        if (!vm.shared().isEmpty()) {
+            notes.add(VsphereText.SHARED_COPY.of(vm.group().names()));
+        }
         requireFiles(vm, atOnce);
         return notes;
     }
@@ -94,7 +97,9 @@ final class Preflight {
         }
         for (VsphereVm.FlatDisk disk : vm.disks()) {
             VsphereFiles.Probe answer = files.probe(disk.place());
-            if (vm.off() || answer.served() || answer.missing()) {
+            boolean rests =
+                    vm.off() && (!vm.shared().contains(disk) || vm.group().allOff());
+            if (rests || answer.served() || answer.missing()) {
                 files.require(disk.place(), answer, disk.sizeBytes(), atOnce);
             }
         }
@@ -103,6 +108,9 @@ final class Preflight {
     /** Why no copy of it can boot while it runs; null: one can. */
     @Nullable
     Words againstTest(VsphereVm vm) {
+        if (!vm.off() && !vm.shared().isEmpty()) {
+            return VsphereText.SHARED_TEST.of(vm.name());
+        }
         for (VsphereData disk : vm.off() ? List.<VsphereData>of() : vm.files().devices()) {
             if (datastore(disk).property("info").number("vmfs", "majorVersion") >= FIRST_VMFS_THAT_LOCKS
                     || disk.text("backing", "diskMode").startsWith("independent")) {

@@ -242,7 +242,7 @@ final class VmImport implements Follower {
         }
         OriginalVm there = found();
         Set<String> booting = new HashSet<>();
-        for (int disk = 0; disk < order.volumes().size(); disk++) {
+        for (int disk = 0; disk < order.source().disks().size(); disk++) {
             if (there.boots(disk)) {
                 booting.add(VsphereBoot.id(disk));
             }
@@ -257,8 +257,8 @@ final class VmImport implements Follower {
     private List<Request> copy() throws InterruptedException {
         List<Request> requests = new ArrayList<>();
         for (Volume volume : order.volumes()) {
-            int disk = requests.size();
-            long before = sizeBytes(order.volumes().subList(0, disk));
+            int disk = order.diskOf(volume);
+            long before = sizeBytes(order.volumes().subList(0, requests.size()));
             FullCopy copy = new FullCopy(parts.frame(), loop, parts.works().broken(), volume, resumed);
             requests.add(perseverance.bear(() -> {
                 requireKept(volume);

@@ -75,7 +75,7 @@ record VsphereBoot(VsphereData config, List<VsphereData> disks) {
     }
 
     /** As a VMX file writes it, such as {@code scsi0:1}. */
-    private String address(VsphereData disk) {
+    String address(VsphereData disk) {
         VsphereData controller = config.at("hardware").find("device", "key", disk.text("controllerKey"));
         String bus = switch (controller.type()) {
             case "VirtualIDEController" -> "ide";

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -181,7 +182,21 @@ final class VsphereClient implements AutoCloseable {
         return retrieve(type, reference("obj", type, id), properties).getOrDefault(id, VsphereData.MISSING);
     }
 
+    /** For a large property: the pages are small, and none is kept. */
+    void eachVmOn(String datastore, String property, Consumer<VsphereData> each) {
+        String vms =
+                reference("obj", "Datastore", datastore) + "<skip>true</skip><selectSet xsi:type=\"TraversalSpec\">"
+                        + "<type>Datastore</type><path>vm</path><skip>false</skip></selectSet>";
+        retrieve(VsphereVm.TYPE, vms, 50, each, property);
+    }
+
     private Map<String, VsphereData> retrieve(String type, String objects, String... properties) {
+        Map<String, VsphereData> values = new TreeMap<>();
+        retrieve(type, objects, 500, object -> values.put(object.text("obj"), object), properties);
+        return values;
+    }
+
+    private void retrieve(String type, String objects, int pageSize, Consumer<VsphereData> each, String... properties) {
         String paths = Stream.of(properties).map(path -> tag("pathSet", path)).collect(Collectors.joining());
         String collector = service.text("propertyCollector");
         VsphereData page = call(
@@ -189,12 +204,11 @@ final class VsphereClient implements AutoCloseable {
                 "PropertyCollector",
                 collector,
                 "<specSet><propSet>" + tag("type", type) + paths + "</propSet><objectSet>" + objects
-                        + "</objectSet></specSet><options><maxObjects>500</maxObjects></options>");
-        Map<String, VsphereData> values = new TreeMap<>();
+                        + "</objectSet></specSet><options><maxObjects>" + pageSize + "</maxObjects></options>");
         while (true) {
-            page.all("objects").forEach(object -> values.put(object.text("obj"), object));
+            page.all("objects").forEach(each);
             if (page.text("token").isEmpty()) {
-                return values;
+                return;
             }
             page = call(
                     "ContinueRetrievePropertiesEx", "PropertyCollector", collector, tag("token", page.text("token")));

@@ -31,6 +31,12 @@ record VsphereDisks(VsphereData vm) {
             if (!backing.text("backingObjectId").isEmpty()) {
                 throw VsphereText.DISK_OBJECT.refusal(name);
             }
+            if (backing.type().startsWith("VirtualDiskRawDiskMapping")) {
+                throw VsphereText.RAW_DEVICE.asDiskKind(name);
+            }
+            if (onSharedBus(disk)) {
+                throw VsphereText.SHARED_BUS.asDiskKind(name);
+            }
             // The flat file would lack everything that was written since the snapshot.
             if (backing.at("parent").present()) {
                 throw VsphereText.SNAPSHOT.refusal(name);
@@ -38,16 +44,32 @@ record VsphereDisks(VsphereData vm) {
             if (flat(disk) == null
                     || extents(disk, name).size() > 1
                     || !backing.type().equals("VirtualDiskFlatVer2BackingInfo")
-                    || backing.at("keyId").present()
-                    || backing.text("sharing").equals("sharingMultiWriter")
-                    || onSharedBus(disk)) {
+                    || backing.at("keyId").present()) {
                 throw VsphereText.DISK_KIND.refusal(name);
             }
         }
         return flat();
     }
 
-    /** The nodes of a guest cluster would each get a copy of their own. */
+    /** Older VMs have the flag as an advanced option, such as {@code scsi1:0.sharing}. */
+    boolean multiWriter(VsphereData disk) {
+        VsphereData config = vm.property("config");
+        String option = new VsphereBoot(config, List.of()).address(disk) + ".sharing";
+        return disk.text("backing", "sharing").equals("sharingMultiWriter")
+                || config.all("extraConfig").stream()
+                        .anyMatch(each -> each.text("key").equalsIgnoreCase(option)
+                                && each.text("value").equalsIgnoreCase("multi-writer"));
+    }
+
+    List<FlatDisk> shared() {
+        return devices().stream()
+                .filter(this::multiWriter)
+                .map(this::flat)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Such guests fence each other by SCSI reservations, which no volume has here. */
     private boolean onSharedBus(VsphereData disk) {
         VsphereData controller = vm.property("config").at("hardware").find("device", "key", disk.text("controllerKey"));
         return !controller.text("sharedBus").matches("noSharing|");
@@ -58,11 +80,17 @@ record VsphereDisks(VsphereData vm) {
         return devices().stream().map(this::flat).filter(Objects::nonNull).toList();
     }
 
-    private @Nullable FlatDisk flat(VsphereData disk) {
+    /** The backing under all snapshots. */
+    static VsphereData base(VsphereData disk) {
         VsphereData base = disk.at("backing");
         while (base.at("parent").present()) {
             base = base.at("parent");
         }
+        return base;
+    }
+
+    private @Nullable FlatDisk flat(VsphereData disk) {
+        VsphereData base = base(disk);
         String name = base.text("fileName");
         String usual = name.replaceFirst("\\.vmdk$", "-flat" + DESCRIPTOR);
         Place place = Place.of(extents(disk, name).stream().findFirst().orElse(usual));

@@ -34,8 +34,9 @@ record VsphereNotes(VsphereData config, VsphereBoot boot) {
             networkBootProtocol numCPU numCoresPerSocket simultaneousThreads""".split("\\s+"));
 
     /** Advanced options that vSphere writes by itself. */
-    private static final Pattern PLAIN_OPTION = Pattern.compile(
-            "(?i)nvram|softPowerOff|ctkEnabled|.*\\.(ctkEnabled|pciSlotNumber|redo|sasWWID)|" + VsphereBoot.DISK_ORDER
+    private static final Pattern PLAIN_OPTION =
+            Pattern.compile("(?i)nvram|softPowerOff|ctkEnabled|.*\\.(ctkEnabled|pciSlotNumber|redo|sasWWID|sharing)|"
+                    + VsphereBoot.DISK_ORDER
                     + "|(pciBridge\\d|hpet0|svga|vmotion|migrate|vmware\\.tools|tools|toolsInstallManager|vm\\.genid"
                     + "|numa\\.autosize|sched\\.(swap|cpu\\.latencySensitivity)|monitor\\.phys_bits_used|viv\\.moid"
                     + "|guestinfo\\.(vmtools|appInfo|detailed)|guestOS\\.detailed|vmxstats).*");

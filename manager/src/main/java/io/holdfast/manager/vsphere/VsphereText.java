@@ -56,8 +56,34 @@ enum VsphereText {
             "Disk {0} has a snapshot or a parent disk. Delete the snapshots, or import an OVA file.",
             "磁盘 {0} 带有快照或父磁盘。请删除快照，或改用 OVA 文件导入。"),
     DISK_KIND(
-            "Disk {0} is encrypted, shared, or no plain file. Copy it to a plain disk in vSphere first.",
-            "磁盘 {0} 已加密、被共享或不是普通文件。请先在 vSphere 中将其复制为普通磁盘。"),
+            "Disk {0} is encrypted, or no plain file. Copy it to a plain disk in vSphere first.",
+            "磁盘 {0} 已加密或不是普通文件。请先在 vSphere 中将其复制为普通磁盘。"),
+    RAW_DEVICE(
+            "Disk {0} is a raw device mapping. Remove it from the VM in vSphere, import the VM, and give it the same LUN here.",
+            "磁盘 {0} 是裸设备映射（RDM）。请先在 vSphere 中将其从虚拟机移除，导入虚拟机后再在本平台添加同一 LUN。"),
+    SHARED_BUS(
+            "Disk {0} uses SCSI bus sharing, and only a whole LUN has SCSI reservations here. Move its data to a LUN. If the guests need no reservations, use the multi-writer flag instead of bus sharing.",
+            "磁盘 {0} 使用了 SCSI 总线共享，而本平台仅整个 LUN 支持 SCSI 预留。请将其数据迁移到 LUN。如果客户机不需要预留，请改用多写入器标志，并关闭总线共享。"),
+    SHARED_NEEDS_WAVE(
+            "{0} has a multi-writer disk. Move it in one wave with all VMs that have that disk: {1}.",
+            "{0} 带有多写入器磁盘。请将使用该磁盘的所有虚拟机放入同一批次迁移：{1}。"),
+    SHARED_MEMBER_MISSING(
+            "{0} also has the multi-writer disk {1}. Add it to this wave.", "{0} 也在使用多写入器磁盘 {1}。请将其加入本批次。"),
+    SHARED_UNDECLARED(
+            "{0} has the shared disk {1} without the multi-writer flag. Set the flag in vSphere, or remove the disk from that VM.",
+            "{0} 使用了共享磁盘 {1}，但未设置多写入器标志。请在 vSphere 中设置该标志，或从该虚拟机移除此磁盘。"),
+    SHARED_NO_VCENTER(
+            "{0} does not tell which VMs have a multi-writer disk, or when they ran. Use the vCenter, with a user who sees all its VMs and datastores.",
+            "{0} 无法提供哪些虚拟机使用多写入器磁盘及其运行记录。请连接 vCenter，并使用可查看全部虚拟机和数据存储的用户。"),
+    SHARED_CHANGED(
+            "{0}, or a VM that shares a disk with it, was started or changed during the copy. Keep all of them off, and move the wave again.",
+            "{0} 或与其共享磁盘的虚拟机在复制期间被启动或修改。请保持它们全部关机，并重新迁移该批次。"),
+    SHARED_TEST(
+            "{0} can't be tested while it runs, because vSphere takes no snapshot of a multi-writer disk. Shut down all VMs that have the disk first.",
+            "{0} 运行时无法测试，因为 vSphere 不能为多写入器磁盘创建快照。请先关闭使用该磁盘的所有虚拟机。"),
+    SHARED_COPY(
+            "Its multi-writer disks are copied once and in full, while these VMs are off: {0}. Make sure that no other machine has those disks. The guest needs a virtio driver for them.",
+            "其多写入器磁盘只完整复制一次，期间以下虚拟机保持关机：{0}。请确认没有其他机器使用这些磁盘。客户机需要 virtio 驱动才能访问它们。"),
     DISK_OBJECT(
             "Disk {0} lies on vSAN or vVols, where it has no file to read. Migrate it to VMFS or NFS in vSphere first, or import an OVA file.",
             "磁盘 {0} 位于 vSAN 或 vVols 上，没有可读取的文件。请先在 vSphere 中将其迁移到 VMFS 或 NFS，或改用 OVA 文件导入。"),
@@ -200,6 +226,11 @@ enum VsphereText {
 
     ProblemException refusal(Object... arguments) {
         return refusing(of(arguments));
+    }
+
+    /** A closer reason, under the code by which scripts know this refusal. */
+    ProblemException asDiskKind(Object... arguments) {
+        return refusing(Words.fill(DISK_KIND.code(), english, chinese, arguments));
     }
 
     static ProblemException refusing(Words words) {

@@ -34,6 +34,8 @@ final class VsphereVm {
     private final VsphereData properties;
     private final VsphereData config;
     private final List<FlatDisk> disks;
+    private final List<FlatDisk> shared;
+    private final SharedVmdks group;
     private final List<String> networks;
 
     /** @param portGroups names by their ids */
@@ -47,6 +49,11 @@ final class VsphereVm {
         properties = client.object(TYPE, listed.id(), POWER, CONNECTION, TOOLS, TAKEN, "config", "layoutEx");
         config = properties.property("config");
         disks = files().plain();
+        shared = files().shared();
+        group = SharedVmdks.of(client, files());
+        if (!shared.isEmpty() && (!group.ids().contains(listed.id()) || client.lastStart(listed.id()) < 0)) {
+            throw VsphereText.SHARED_NO_VCENTER.refusal(client.address());
+        }
         networks = cards(config).stream()
                 .filter(VsphereVm::plugged)
                 .map(card -> portGroups.getOrDefault(
@@ -126,11 +133,28 @@ final class VsphereVm {
 
     Original original(StoredLogin login) {
         return new Original(
-                login, listed.id(), listed.name(), datacenterPath, disks, false, null, Original.Trust.WATCHED);
+                login,
+                listed.id(),
+                listed.name(),
+                datacenterPath,
+                disks,
+                false,
+                null,
+                Original.Trust.WATCHED,
+                group.ids());
     }
 
     List<FlatDisk> disks() {
         return disks;
+    }
+
+    /** Its multi-writer disks. */
+    List<FlatDisk> shared() {
+        return shared;
+    }
+
+    SharedVmdks group() {
+        return group;
     }
 
     static Stream<VsphereData> devices(VsphereData config) {
@@ -180,7 +204,8 @@ final class VsphereVm {
         List<Api.NewDisk> newDisks = disks.stream()
                 .map(disk -> new Api.NewDisk()
                         .datastore(datastores.apply(disk.datastore()))
-                        .sizeBytes(disk.sizeBytes()))
+                        .sizeBytes(disk.sizeBytes())
+                        .sharing(shared.contains(disk) ? "multi-writer" : null))
                 .toList();
         List<Api.Nic> nics = new ArrayList<>();
         List<VsphereData> cards = cards(config);

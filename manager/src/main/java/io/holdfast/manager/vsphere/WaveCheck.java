@@ -10,6 +10,7 @@ import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.Fields;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,10 @@ final class WaveCheck {
     private final Wave wave;
     private final String actor;
     private final Map<ImportOrder, VsphereVm> orders = new LinkedHashMap<>();
+
+    /** The first member in the plan copies a multi-writer disk. The others get its volume. */
+    private final Map<VsphereFiles.Place, Volume> shared = new HashMap<>();
+
     private final List<Wave.Move> moves = new ArrayList<>();
     private final List<Api.WaveCheck.VmsItem> lines = new ArrayList<>();
     private @Nullable ProblemException first;
@@ -75,6 +80,10 @@ final class WaveCheck {
                     }
                     later = ImportPlans.after(later, ImportPlans.adding(order));
                     orders.put(order, source);
+                    order.volumes().stream()
+                            .filter(volume -> volume.format().shared())
+                            .forEach(volume -> shared.put(
+                                    source.disks().get(order.diskOf(volume)).place(), volume));
                     moves.add(new Wave.Move(
                             member.vm(), group, order.vm().name(), order.vm().id(), order.id(), Map.of()));
                     lines.add(line.name(order.vm().name())
@@ -118,7 +127,10 @@ final class WaveCheck {
         if (networks.contains(plan.testNetwork())) {
             throw VsphereText.WAVE_TEST_NETWORK.refusal(plan.testNetwork());
         }
+        source.group().requireAllIn(plan);
+        // An overlay can have only one writer.
         boolean atOnce = !plan.fullCopy()
+                && source.shared().isEmpty()
                 && source.disks().stream()
                         .allMatch(disk -> ImportPlans.startsAtOnce(
                                 Directory.datastoreIn(state, "datastores", plan.datastoreFor(disk.datastore()))));
@@ -144,6 +156,11 @@ final class WaveCheck {
     private Api.NewVm definition(VsphereVm source, WavePlan.Member member, String name, List<String> networks) {
         Api.NewVm plain = source.definition(name, wave.plan()::datastoreFor, networks)
                 .folder(wave.plan().folder());
+        for (VsphereVm.FlatDisk disk : source.shared()) {
+            if (shared.get(disk.place()) instanceof Volume volume) {
+                plain.disks().get(source.disks().indexOf(disk)).volume(volume.file());
+            }
+        }
         return ImportPlans.withDevices(plain, member.diskBus(), member.nicModel());
     }
 

@@ -189,7 +189,10 @@ final class WaveRun {
                                 Objects.requireNonNullElse(task.progress().note(), TaskText.GONE.of(move.name()))));
                 return;
             }
-            if (task == null && (order.atOnce() || !imports.busy())) {
+            boolean waits = wave.orders().stream()
+                    .anyMatch(other -> order.needs(other)
+                            && !loop.state().vms().containsKey(other.vm().id()));
+            if (task == null && !waits && (order.atOnce() || !imports.busy())) {
                 imports.begin(loop, order, (begun, _) -> frame.tasks().begin(begun, order.actor(), loop.cluster()));
             }
         }
@@ -264,7 +267,8 @@ final class WaveRun {
     /** Removes what the imports have made, as far as that goes now. True: nothing is left. */
     private boolean removeAll() {
         boolean gone = true;
-        for (Wave.Move move : wave.moves()) {
+        // A shared volume goes with its first member, when the later ones have let go of it.
+        for (Wave.Move move : wave.moves().reversed()) {
             TaskStatus task = task(move).orElse(null);
             State state = loop.state();
             List<Volume> volumes = Stream.concat(wave.order(move).volumes().stream(), wave.order(move).later().stream())
