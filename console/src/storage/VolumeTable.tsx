@@ -18,7 +18,7 @@ import { useListFilter, usePaging } from "../lists/useListFilter";
 import { FetchImage } from "./FetchImage";
 import { UploadImage } from "./UploadImage";
 import { placeOfVolume, volumeActions } from "./volumeActions";
-import { loadVolumePage, useVolumePage, type Volume, volumeKind } from "./volumes";
+import { isShared, loadVolumePage, useVolumePage, type Volume, volumeKind } from "./volumes";
 
 const pageSize = 100;
 const mostVms = 3;
@@ -82,7 +82,10 @@ function useColumns(withDatastore: boolean): Column<Volume>[] {
   const words = useWords();
   const formats = useFormats();
   const placed = new Set(useLive().vms.flatMap((vm) => (vm.hostId ? vm.id : [])));
-  const kind = (volume: Volume) => words.t(volume.template ? "templates.kind" : `volume.${volumeKind(volume)}`);
+  const kind = (volume: Volume) =>
+    isShared(volume)
+      ? words.t("sharedDisk.kind")
+      : words.t(volume.template ? "templates.kind" : `volume.${volumeKind(volume)}`);
   return [
     {
       title: words.t("table.name"),

@@ -38,6 +38,8 @@ export function useImages() {
   });
 }
 
+export const isShared = ({ sharing }: { sharing?: Schemas["Sharing"] }) => !!sharing && sharing !== "none";
+
 /** Whole volumes that no VM has. Old copies of moved ones are among them. */
 export function useUnusedVolumes(enabled: boolean) {
   return useQuery({

@@ -7,8 +7,9 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { DiskSize } from "../storage/DiskSize";
 import { MoveDisk } from "../storage/MoveDisk";
-import { useUnusedVolumes } from "../storage/volumes";
+import { isShared, useUnusedVolumes } from "../storage/volumes";
 import { IfSeen } from "./IfSeen";
+import { AddSharedDisk, Sharing } from "./SharedDisk";
 import { bytesOf, gib, sizeRules } from "./sizes";
 import { useSupplies } from "./useSupplies";
 import { loadVolumes, useWork, type VmDetail } from "./useVmDetail";
@@ -19,25 +20,30 @@ type Disk = Schemas["Disk"];
 export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
   const words = useWords();
   const { does, isBusy } = useWork(vm);
-  const [open, setOpen] = useState<"add" | Disk>();
+  const [open, setOpen] = useState<"add" | "share" | Disk>();
   const dialog = { things: [vm], onClose: () => setOpen(undefined) };
   const remove = (disk: string) =>
     does(words.t("vmHardware.removed", { device: disk }), async () =>
       unwrap("disk", await client.DELETE("/vms/{vm}/disks/{disk}", { params: { path: { vm: vm.id, disk } } })),
     );
   const add = (
-    <Button size="small" onClick={() => setOpen("add")}>
-      {words.t("vmHardware.addDisk")}
-    </Button>
+    <Space>
+      <Button size="small" onClick={() => setOpen("add")}>
+        {words.t("vmHardware.addDisk")}
+      </Button>
+      <Button size="small" onClick={() => setOpen("share")}>
+        {words.t("sharedDisk.add")}
+      </Button>
+    </Space>
   );
   const buttons = (disk: Disk) => (
     <Space>
-      {disk.readOnly ? null : (
+      {disk.readOnly || isShared(disk) ? null : (
         <Button size="small" onClick={() => setOpen(disk)}>
           {words.t("vmHardware.grow")}
         </Button>
       )}
-      <MoveDisk vm={vm} device={disk.id} />
+      {isShared(disk) ? null : <MoveDisk vm={vm} device={disk.id} />}
       <Popconfirm
         title={words.t("vmHardware.removeAsk", { device: disk.id })}
         description={words.t("vmHardware.removeDiskMeans")}
@@ -80,6 +86,7 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
                   <DatastoreLink datastore={disk.datastore} />
                 </IfSeen>
                 <span className="cell-note">{disk.volume}</span>
+                <Sharing disk={disk} />
               </>
             ),
           },
@@ -103,6 +110,7 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
         </Space>
       ) : null}
       {open === "add" ? <AddDisk vm={vm} {...dialog} /> : null}
+      {open === "share" ? <AddSharedDisk vm={vm} {...dialog} /> : null}
       {typeof open === "object" ? <GrowDisk disk={open} {...dialog} /> : null}
     </Panel>
   );
@@ -134,7 +142,9 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
   const stores = supplies.stores?.filter((store) => takesDisk(vm, store, isNew));
   const [chosenId, setChosenId] = useState<string>();
   const volumes = useUnusedVolumes(!isNew);
-  const unused = (volumes.data ?? []).filter((volume) => stores?.some(({ id }) => id === volume.datastore.id));
+  const unused = (volumes.data ?? []).filter(
+    (volume) => !isShared(volume) && stores?.some(({ id }) => id === volume.datastore.id),
+  );
   const oldCopy = isNew ? undefined : unused.find(({ id, replaced }) => id === chosenId && replaced);
   const age = ({ replaced, replacedBy }: Schemas["Volume"]) => {
     if (!replaced) return [];
