@@ -40,6 +40,7 @@ final class Greeting {
                             .setKnowsLinksAndShares(true)
                             .setKnowsFirmwareVolumes(true)
                             .setKnowsReplication(true)
+                            .setKnowsSharedDisks(true)
                             .setKnowsGuestDevices(true))
                     .build();
         } catch (IOException e) {

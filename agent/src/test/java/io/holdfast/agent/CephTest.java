@@ -22,7 +22,9 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DeleteVolume;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.FenceSelf;
 import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
@@ -437,6 +439,53 @@ class CephTest {
         await("the same guest counts on").atMost(SOON).until(() -> count() > last + 10);
         two.kill(6);
         two.manager().welcome(welcome(2, 300_000));
+    }
+
+    /** The second run has another ownership record, so the first one lives on as its queued writes would. */
+    @Test
+    @Order(8)
+    void aMemberShutsOutItsFormerRunButNotItsPartner() throws Exception {
+        ceph("rbd import --no-progress " + RESOURCES.resolve("guest.bin") + " vms/locked");
+        Command.Builder copy = copy(STORE, "locked", "shared");
+        copy.getCopyVolumeBuilder().setShared(true);
+        one.vm(1);
+        assertThat(one.done(copy).getDiskContent().getShared()).isTrue();
+        assertThat(one.ask(member(one, "refused", 1, "locked")).getMessage()).contains("exclusive lock");
+
+        one.done(member(one, "first", 2, "shared"));
+        String former = sharedClients().getFirst();
+        one.done(member(one, "partner", 3, "shared"));
+        String partner = sharedClients().stream()
+                .filter(client -> !client.equals(former))
+                .findFirst()
+                .orElseThrow();
+        two.done(member(two, "first", 4, "shared"));
+        assertThat(ceph("ceph osd blocklist ls")).contains(former).doesNotContain(partner);
+
+        two.done(Command.newBuilder()
+                .setStopVm(StopVm.newBuilder().setVmId("first").setRun(4).setForce(true)));
+        String before = ceph("rbd export vms/shared - | cksum");
+        await("the partner writes on")
+                .atMost(SOON)
+                .until(() -> !ceph("rbd export vms/shared - | cksum").equals(before));
+        assertThat(one.host().run("virsh", "list"))
+                .as("the errors reach the guest")
+                .contains("first")
+                .doesNotContain("paused");
+        one.done(Command.newBuilder().setFenceSelf(FenceSelf.getDefaultInstance()));
+    }
+
+    private List<String> sharedClients() throws Exception {
+        return ceph("rbd status vms/shared | grep -o '10[.][0-9.:/]*'").lines().toList();
+    }
+
+    private static Command.Builder member(Side side, String vm, int run, String image) {
+        return Command.newBuilder()
+                .setStartVm(side.vm(run)
+                        .setVmId(vm)
+                        .setVmName(vm)
+                        .setOwnershipIndex(10 + run)
+                        .setDisks(0, DISK.toBuilder().setVolume(image).setFormat(DiskFormat.DISK_SHARED)));
     }
 
     /** A removal begins with a move to the trash. The seventh byte of the entry says why; 3 means "removing". */

@@ -1,13 +1,16 @@
 package io.holdfast.agent.fence;
 
 import io.holdfast.agent.lease.KeeperView;
+import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
 import io.holdfast.agent.vm.RunEnds;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.FrozenRun;
 import io.holdfast.protocol.agent.KeeperStatus;
+import io.holdfast.protocol.agent.LeaseStatusOrBuilder;
 import io.holdfast.protocol.agent.RenewalStatus;
+import io.holdfast.protocol.agent.Welcome;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +31,9 @@ public final class LostRuns implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LostRuns.class);
     /** Well within K of every profile. */
     private static final long PERIOD_NANOS = 200_000_000;
+
+    /** More than an array or Ceph pauses, and less than a guest cluster waits for a node's disk heartbeat. */
+    private static final long MEMBER_SILENCE_MILLIS = 45_000;
 
     private final KeeperView keeper;
     private final LocalRuns localRuns;
@@ -72,12 +79,20 @@ public final class LostRuns implements Runnable {
             frozen = parked;
             changed.run();
         }
+        Welcome welcome = keeper.board().agent().getWelcome();
         Map<String, Long> stillLost = new HashMap<>();
         for (LocalRun run : runs) {
             if (run.phase() == LocalRun.Phase.REAPED) {
                 continue;
             }
             keeper.killed(run.vmId(), run.run()).ifPresent(end -> ends.kill(run, end.getEndCause(), end.getDetail()));
+            if (stalled(run, welcome, keeper::lease)) {
+                ends.kill(
+                        run,
+                        EndCause.END_CAUSE_SELF_FENCED,
+                        "it has a shared disk, and its storage has been silent for " + MEMBER_SILENCE_MILLIS / 1000
+                                + " s");
+            }
             if (!now.containsAll(run.datastores()) && !inKeepersHands(run)) {
                 long at = keeper.bootNanos().getAsLong();
                 long since = lostSince.getOrDefault(run.vmId(), at);
@@ -89,6 +104,18 @@ public final class LostRuns implements Runnable {
         }
         lostSince = stillLost;
         ends.endHarmless();
+    }
+
+    /**
+     * While grants carry a member, QEMU keeps its writes, even through a reset of the guest. They would land after the
+     * partners have evicted it. A kill drops them, unless the kernel has them for a file.
+     */
+    static boolean stalled(LocalRun run, Welcome welcome, Function<String, LeaseStatusOrBuilder> leases) {
+        return run.member()
+                && run.datastores().stream()
+                        .filter(datastore -> Drivers.writesNoFile(welcome, List.of(datastore)))
+                        .map(leases)
+                        .anyMatch(lease -> lease.getStorageSilent() && lease.getAgeMillis() >= MEMBER_SILENCE_MILLIS);
     }
 
     private boolean inKeepersHands(LocalRun run) {

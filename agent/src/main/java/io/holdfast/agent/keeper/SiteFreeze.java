@@ -55,7 +55,7 @@ final class SiteFreeze {
     }
 
     /**
-     * Gives the runs that must be killed: they can't be frozen, or have no process yet.
+     * Gives the runs that must be killed: they can't be frozen, have no process yet, or have a shared disk.
      *
      * @param parked those share the freezer, and only a wake thaws them
      */
@@ -68,8 +68,9 @@ final class SiteFreeze {
         if (listed.size() != before) {
             post.run();
         }
-        List<GuardedRun> doomed =
-                lapsed.stream().filter(run -> !freeze(run.getProcess())).toList();
+        List<GuardedRun> doomed = lapsed.stream()
+                .filter(run -> !freeze(run.getProcess()) || run.getMember())
+                .toList();
         for (GuardedRun run : listed.values()) {
             if (held(run)) {
                 silent.remove(run.getProcess());

@@ -114,7 +114,7 @@ public final class TapKeeper implements Runnable {
         Map<String, Guest> former = new HashMap<>(guests);
         guests.clear();
         for (LocalRun run : runs.all()) {
-            if (run.parkable()) {
+            if (run.hasGuest()) {
                 Guest known = former.get(run.vmId());
                 guests.put(run.vmId(), known != null && known.run.run() == run.run() ? known : new Guest(run));
             }

@@ -98,6 +98,12 @@ public final class DiskTools {
         return Long.parseLong(found(SIZE, work(List.of("qemu-img", "info", image), UnknownDriver.NONE)));
     }
 
+    /** The same beside the guests that write to it. */
+    static long unlockedBytes(String image, StorageDriver driver) throws IOException, InterruptedException {
+        return Long.parseLong(
+                found(SIZE, run(List.of("qemu-img", "info", "--force-share", image), LIMIT_SECONDS, driver)));
+    }
+
     /** Gives a tool of QEMU the logins of these datastores, of which at most one is an iSCSI target. */
     public static Program withLogins(Program tool, List<StorageDriver> drivers) {
         Set<String> given = new HashSet<>();

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 /**
  * One datastore, as the code of its kind handles it. Nothing else in the agent asks for the kind. A driver keeps no
@@ -166,6 +167,15 @@ public interface StorageDriver {
         return DiskTools.content(node(volume, initiator), boots, this);
     }
 
+    /**
+     * The same for a shared volume, which guests may be writing. Its format is never guessed.
+     *
+     * @throws IOException it isn't there, or is not fit for several writers
+     */
+    default DiskContent sharedContent(String volume, String initiator) throws IOException, InterruptedException {
+        return Sharing.content(DiskTools.unlockedBytes(image(volume, DiskFormat.DISK_SHARED, initiator), this));
+    }
+
     // The disks of a run.
 
     DiskSource diskSource(Disk disk, Collection<Datastore> all, String initiator);
@@ -222,6 +232,16 @@ public interface StorageDriver {
 
     /** Shuts out the former writers of a volume that a new run will write. */
     default void takeOver(String volume) throws IOException {}
+
+    /** Instead of {@link #takeOver} for a shared disk: it shuts out only the former run of this VM. */
+    default void join(Disk disk, String vmId) throws IOException {}
+
+    /**
+     * The VM's QEMU has opened a shared disk.
+     *
+     * @param lives whether that QEMU is still there
+     */
+    default void joined(Disk disk, String vmId, BooleanSupplier lives) throws IOException {}
 
     /** Gives a disk the room for its size, and for so many more snapshots. */
     default void makeRoom(Disk disk, int moreSnapshots) throws IOException {}

@@ -62,6 +62,7 @@ public final class QemuProcesses {
                     arguments.get(uuid + 1),
                     guestName(arguments),
                     arguments.contains("-incoming"),
+                    arguments.contains("name=" + QemuProcess.MEMBER_ENTRY + ",string=yes"),
                     placement(arguments)));
         } catch (IOException ended) {
             return Optional.empty();

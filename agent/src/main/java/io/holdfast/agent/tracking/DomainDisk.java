@@ -27,7 +27,7 @@ record DomainDisk(String source, boolean file, String alias, boolean readOnly) {
     static List<DomainDisk> allIn(String xml) throws IOException {
         try {
             return Dom.elements(Dom.parse(xml).getDocumentElement(), "disk").stream()
-                    .filter(disk -> disk.getAttribute("device").equals("disk"))
+                    .filter(disk -> disk.getAttribute("device").matches("disk|lun"))
                     .map(DomainDisk::of)
                     .toList();
         } catch (ParserConfigurationException | SAXException e) {
@@ -36,7 +36,7 @@ record DomainDisk(String source, boolean file, String alias, boolean readOnly) {
     }
 
     static DomainDisk of(Disk disk, DomainXml.Environment environment) throws IOException {
-        Xml alone = DomainXml.disk(disk, new DiskSlot(DiskBus.VIRTIO_BLK, 0), environment);
+        Xml alone = DomainXml.disk(disk, new DiskSlot(DiskBus.VIRTIO_SCSI, 0), environment);
         return allIn(Xml.element("devices").add(alone).toString()).getFirst();
     }
 

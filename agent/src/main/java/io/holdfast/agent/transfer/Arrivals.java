@@ -68,7 +68,8 @@ final class Arrivals {
                     .thenApply(result -> result.toBuilder().setOperationId(id).build());
         }
         if (asked.getOffset() == asked.getSizeBytes()
-                && present(asked.getDatastore(), asked.getFile(), id) instanceof CommandResult whole) {
+                && present(asked.getDatastore(), asked.getFile(), id, asked.getShared())
+                        instanceof CommandResult whole) {
             dial(new Inflow(0, Duration.ZERO), id, line);
             return CompletableFuture.completedFuture(whole);
         }
@@ -126,14 +127,19 @@ final class Arrivals {
                     .setUploadOffset(arrival.inflow().pause())
                     .build();
         }
-        return present(asked.getDatastore(), asked.getFile(), id) instanceof CommandResult whole
+        CommandResult whole = present(asked.getDatastore(), asked.getFile(), id, false);
+        if (whole == null) {
+            // The question does not say which kind it is, and Ceph takes an image for one kind only.
+            whole = present(asked.getDatastore(), asked.getFile(), id, true);
+        }
+        return whole != null
                 ? whole.toBuilder().setUploadOffset(asked.getSizeBytes()).build()
                 : Results.failed(id, "this host has no such upload");
     }
 
-    private @Nullable CommandResult present(Datastore datastore, String file, String id) {
+    private @Nullable CommandResult present(Datastore datastore, String file, String id, boolean shared) {
         try {
-            return volumes.present(datastore, file, id);
+            return volumes.present(datastore, file, id, shared);
         } catch (IOException | IllegalArgumentException unknown) {
             return null;
         } catch (InterruptedException stop) {

@@ -72,7 +72,7 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
 
     private CommandResult fill(long sizeBytes, CheckedUpload checked, Content content)
             throws IOException, InterruptedException {
-        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id)) {
+        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
             draft.create(sizeBytes);
             draft.write(sizeBytes, (image, room) -> {
                 try (OpenImage open = new OpenImage(image, asked.getDatastore(), true);
@@ -87,7 +87,7 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
     }
 
     private CommandResult store(InputStream in, CheckedUpload checked) throws IOException, InterruptedException {
-        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id)) {
+        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
             // Closed before the conversion: NFS keeps a file that is replaced while it is open.
             try (ThinFile file = new ThinFile(draft.path(asked.getSizeBytes()))) {
                 pour(in, (_, data, length) -> file.append(ByteBuffer.wrap(data, 0, length)));

@@ -26,7 +26,7 @@ public final class VolumeCopy extends FollowedWork {
 
     @Override
     CommandResult work(String id) throws IOException, InterruptedException {
-        CommandResult earlier = volumes.present(asked.getDatastore(), asked.getFile(), id);
+        CommandResult earlier = volumes.present(asked.getDatastore(), asked.getFile(), id, asked.getShared());
         if (earlier != null) {
             return earlier;
         }
@@ -36,7 +36,7 @@ public final class VolumeCopy extends FollowedWork {
         VolumeStore.Source source = asked.hasSnapshot()
                 ? volumes.snapshot(asked.getSourceDatastore(), asked.getSnapshot())
                 : new VolumeStore.Source(volumes.source(asked), Drivers.of(asked.getSourceDatastore()));
-        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id)) {
+        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
             draft.copy(
                     source,
                     asked.getSizeBytes(),

@@ -4,6 +4,7 @@ import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.StrangerWatch;
 import io.holdfast.agent.state.RunJournal;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
@@ -67,6 +68,9 @@ public final class Admission {
             // Before anything touches its path, or claims the VM there.
             parts.drivers().copies().refuse(datastore);
         }
+        if (Sharing.member(start) && (phase != RunJournal.Phase.STARTING || start.hasMemory())) {
+            throw new IllegalArgumentException("a VM with a shared disk must boot; it can't go on from its memory");
+        }
         String xml = DomainXml.of(start, environment);
         try {
             StorageLogin.tell(
@@ -98,7 +102,7 @@ public final class Admission {
                 .toList();
         parts.drivers().open(volumes, environment.datastores());
         if (phase == RunJournal.Phase.STARTING) {
-            parts.drivers().takeOver(volumes, environment.datastores());
+            parts.drivers().takeOver(start.getVmId(), volumes, environment.datastores());
             // Saved memory knows the disks at their former size.
             diskWork.grow(localRun, start.hasMemory() ? List.of() : volumes);
         }

@@ -88,7 +88,8 @@ public final class Adoption {
                 "",
                 0,
                 false,
-                transfer(known));
+                transfer(known),
+                process.member());
         // The command line names the datastores of the start. Disks may have moved or gone since.
         localRun = localRun.guardedOnlyOn(journal.find(placement.vmId(), placement.run())
                 .map(entry -> Set.copyOf(entry.datastores()))
@@ -118,7 +119,7 @@ public final class Adoption {
                 starting.vmId(),
                 starting.run(),
                 r -> r.pid() == 0
-                        ? r.process(process.pid(), process.startTicks())
+                        ? r.process(process)
                                 .in(
                                         r.phase() == Phase.STARTING && r.transfer() != Transfer.NONE
                                                 ? Phase.RUNNING

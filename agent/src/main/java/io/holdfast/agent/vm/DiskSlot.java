@@ -2,11 +2,14 @@ package io.holdfast.agent.vm;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 
 /**
  * Where a disk is attached in a domain.
@@ -19,9 +22,17 @@ public record DiskSlot(DiskBus bus, int index) {
 
     private static final int LETTERS = 26;
 
-    /** SATA has no read-only disks. */
+    /** Virtio-blk takes no more. */
+    private static final int SERIAL_DIGITS = 20;
+
+    /** The first digit of a WWN that names no vendor. */
+    private static final String LOCAL_NAA = "3";
+
+    private static final int WWN_DIGITS = 15;
+
+    /** SATA has neither read-only nor shared disks. */
     static DiskSlot atStart(DiskBus bus, Disk disk, int index) {
-        return disk.getReadOnly() ? plugged(bus, index) : new DiskSlot(bus, index);
+        return disk.getReadOnly() || Sharing.shared(disk) ? plugged(bus, index) : new DiskSlot(bus, index);
     }
 
     /** SATA has no hot plug. */
@@ -57,9 +68,14 @@ public record DiskSlot(DiskBus bus, int index) {
 
     /** The serial number gives the disk a lasting name in the guest, which finds such disks in any order. */
     Xml xml(Disk disk) {
+        if (Sharing.passedThrough(disk) && bus != DiskBus.VIRTIO_SCSI) {
+            throw new IllegalArgumentException(
+                    "disk " + disk.getDiskId() + " has SCSI reservations; give the VM the SCSI disk bus");
+        }
         Xml target = element("target").with("dev", target());
         return switch (bus) {
-            case VIRTIO_BLK -> target.with("bus", "virtio");
+            case VIRTIO_BLK ->
+                Xml.all(target.with("bus", "virtio"), serial(disk).onlyIf(Sharing.shared(disk)));
             case SATA -> Xml.all(target.with("bus", "sata"), serial(disk));
             case VIRTIO_SCSI ->
                 Xml.all(
@@ -74,7 +90,17 @@ public record DiskSlot(DiskBus bus, int index) {
         };
     }
 
-    private static Xml serial(Disk disk) {
-        return element("serial").text(disk.getDiskId());
+    /** All members must see the same names, so they come from the volume. A whole LUN has those of its array. */
+    private Xml serial(Disk disk) {
+        if (!Sharing.shared(disk)) {
+            return element("serial").text(disk.getDiskId());
+        }
+        byte[] volume = (disk.getDatastoreId() + "/" + disk.getVolume()).getBytes(StandardCharsets.UTF_8);
+        String digits = UUID.nameUUIDFromBytes(volume).toString().replace("-", "");
+        Xml wwn = element("wwn").text(LOCAL_NAA + digits.substring(0, WWN_DIGITS));
+        return Xml.all(
+                        element("serial").text(digits.substring(0, SERIAL_DIGITS)),
+                        wwn.onlyIf(bus == DiskBus.VIRTIO_SCSI))
+                .onlyIf(!Sharing.passedThrough(disk));
     }
 }

@@ -161,6 +161,10 @@ public final class DiskTurns {
         if (vmId.isEmpty()) {
             return action.apply(command);
         }
+        boolean pauses = command.hasSnapshotRun() || command.hasSaveMemory() || command.hasMirrorDisk();
+        if (pauses && runs.apply(vmId).filter(LocalRun::member).isPresent()) {
+            return Results.refused(command.getOperationId(), "impossible-here", LocalRun.NEVER_PAUSED);
+        }
         try (Turn _ = take(vmId)) {
             return action.apply(command);
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.system.QemuProcesses;
@@ -138,7 +139,7 @@ public final class DiskWork {
         Map<String, Datastore> datastores = parts.environment().get().datastores();
         for (Disk disk : disks) {
             try {
-                if (!disk.getReadOnly() && tooSmall(disk, datastores)) {
+                if (!disk.getReadOnly() && !Sharing.shared(disk) && tooSmall(disk, datastores)) {
                     parts.drivers().makeRoom(List.of(disk), datastores, 0);
                     parts.drivers().restoreHeadroom(disk, datastores);
                     tool(

@@ -4,6 +4,7 @@ import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.PrivateFiles;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.QemuProcess;
@@ -96,6 +97,7 @@ public final class DomainXml {
                 .with("run", start.getRun())
                 .withIf(hardware.getTuning().getHugePages(), LiveShape.WISH, "yes");
         Xml entry = element("entry").with("name", QemuProcess.PLACEMENT_ENTRY).text(placement.text());
+        Xml member = element("entry").with("name", QemuProcess.MEMBER_ENTRY).text("yes");
         Xml machine = element("type")
                 .with("arch", "x86_64")
                 .with("machine", layout.machine())
@@ -106,7 +108,7 @@ public final class DomainXml {
                 .add(element("uuid").text(uuid(start.getVmId())))
                 .add(element("metadata").add(placed))
                 .add(shape.memory(hugePages), shape.cores())
-                .add(element("sysinfo").with("type", "fwcfg").add(entry))
+                .add(element("sysinfo").with("type", "fwcfg").add(entry, member.onlyIf(Sharing.member(start))))
                 .add(element("os").add(machine, HardwareXml.boot(start, environment.datastores()), boot(start)))
                 .add(features(hardware, environment.kvm()))
                 .add(HardwareXml.cpu(hardware, shape, environment.kvm()))
@@ -173,18 +175,23 @@ public final class DomainXml {
         List<Disk> disks = FirmwareVolume.guestDisks(start.getDisksList());
         for (int i = 0; i < disks.size(); i++) {
             Disk disk = disks.get(i);
-            xml = xml.add(layout.placed(disk, disk(disk, layout.diskSlot(disk, i), io, environment)));
+            xml = xml.add(
+                    layout.placed(disk, disk(disk, layout.diskSlot(disk, i), io, Sharing.member(start), environment)));
         }
         return xml;
     }
 
     /** One disk. */
     public static Xml disk(Disk disk, DiskSlot slot, Environment environment) {
-        return disk(disk, slot, IoXml.PLAIN, environment);
+        return disk(disk, slot, IoXml.PLAIN, Sharing.shared(disk), environment);
     }
 
-    /** One disk, with its queues and limits. */
-    public static Xml disk(Disk disk, DiskSlot slot, IoXml io, Environment environment) {
+    /**
+     * One disk, with its queues and limits.
+     *
+     * @param member its VM has a shared disk, so no error of any disk may pause the guest
+     */
+    public static Xml disk(Disk disk, DiskSlot slot, IoXml io, boolean member, Environment environment) {
         Datastore datastore = environment.datastores().get(disk.getDatastoreId());
         if (datastore == null) {
             throw new IllegalArgumentException("disk " + disk.getDiskId() + " is on datastore " + disk.getDatastoreId()
@@ -194,12 +201,17 @@ public final class DomainXml {
                 ? new DiskSource("file", element("source").with("file", DrillDisks.overlay(disk)))
                 : Drivers.of(datastore)
                         .diskSource(disk, environment.datastores().values(), environment.initiator());
-        Xml driver = driver(disk).withIf(slot.discards(datastore), "discard", "unmap");
+        boolean lun = Sharing.passedThrough(disk);
+        Xml driver = driver(disk, member).withIf(slot.discards(datastore), "discard", "unmap");
         return element("disk")
                 .with("type", source.type())
-                .with("device", "disk")
+                .with("device", lun ? "lun" : "disk")
                 .add(source.xml(), slot.bus() == DiskBus.VIRTIO_BLK ? io.ofBlock(driver) : driver)
-                .add(Overlays.backingStore(disk), slot.xml(disk), io.diskLimits())
+                .add(
+                        Overlays.backingStore(disk),
+                        slot.xml(disk),
+                        io.diskLimits().onlyIf(!lun))
+                .add(element("shareable").onlyIf(Sharing.shared(disk)))
                 .add(element("readonly").onlyIf(disk.getReadOnly()));
     }
 
@@ -207,11 +219,11 @@ public final class DomainXml {
      * The format is the inventory's word, and no image may name another file: what an image says of itself, a guest may
      * have written.
      */
-    private static Xml driver(Disk disk) {
+    private static Xml driver(Disk disk, boolean member) {
         String format = switch (disk.getFormat()) {
-            case DISK_RAW -> "raw";
+            case DISK_RAW, DISK_SHARED, DISK_SHARED_LUN -> "raw";
             case DISK_QCOW2, DISK_OVERLAY, DISK_DRILL -> "qcow2";
-            case DISK_FIRMWARE, DISK_SHARED, DISK_SHARED_LUN, UNRECOGNIZED ->
+            case DISK_FIRMWARE, UNRECOGNIZED ->
                 throw new IllegalArgumentException(
                         "disk " + disk.getDiskId() + " has a format that this agent doesn't know; upgrade it");
         };
@@ -222,7 +234,7 @@ public final class DomainXml {
                 .with("type", format)
                 .with("cache", "none")
                 .with("io", "native")
-                .with("error_policy", disk.getReadOnly() ? "report" : "stop")
+                .with("error_policy", disk.getReadOnly() || member ? "report" : "stop")
                 .add(element("metadata_cache").add(cache).onlyIf(format.equals("qcow2")));
     }
 

@@ -60,7 +60,7 @@ public final class LiveLayout {
             }
         }
         for (Element disk : Dom.elements(domain, "disk")) {
-            if (disk.getAttribute("device").equals("disk")) {
+            if (disk.getAttribute("device").matches("disk|lun")) {
                 names(disk, datastores)
                         .forEach(name -> result.addSlots(slot(name, disk)
                                 .setUnit(DiskSlot.indexOf(attribute(disk, "target", "dev")))
@@ -123,10 +123,13 @@ public final class LiveLayout {
         };
     }
 
-    /** A disk on virtio-blk has no serial number, so its volume names it. On a SAN only its digest is known. */
+    /**
+     * A shared disk, or one on virtio-blk, does not have its id as its serial number, so its volume names it. On a SAN
+     * only its digest is known.
+     */
     private static List<String> names(Element disk, Collection<Datastore> datastores) {
         List<Element> serial = Dom.elements(disk, "serial");
-        if (!serial.isEmpty()) {
+        if (!serial.isEmpty() && Dom.elements(disk, "shareable").isEmpty()) {
             return List.of(serial.getFirst().getTextContent());
         }
         Element source = Dom.elements(disk, "source").getFirst();

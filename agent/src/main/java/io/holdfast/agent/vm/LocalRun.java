@@ -1,8 +1,11 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.system.QemuProcess;
+import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.protocol.agent.EndCause;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,6 +17,7 @@ import java.util.Set;
  * @param startCommandedNanos CLOCK_MONOTONIC at the call that started QEMU; 0: not started by this agent process
  * @param unknownOutcome the start broke off: whether QEMU runs has still to be found out
  * @param transfer what live migration has to do with it
+ * @param member its QEMU was started with a shared disk, so it must never stand still and go on later
  */
 public record LocalRun(
         String vmId,
@@ -28,7 +32,11 @@ public record LocalRun(
         String detail,
         long startCommandedNanos,
         boolean unknownOutcome,
-        Transfer transfer) {
+        Transfer transfer,
+        boolean member) {
+    public static final String NEVER_PAUSED =
+            "the VM was started with a shared disk, so its guest must not be paused; shut it down first";
+
     /** As reported. REAPED: the process has ended, the end is being written down. */
     public enum Phase {
         STARTING,
@@ -62,6 +70,25 @@ public record LocalRun(
 
     public LocalRun process(int newPid, long newStartTicks) {
         return with(phase, newPid, newStartTicks, intended, detail, startCommandedNanos, unknownOutcome, transfer);
+    }
+
+    /** With the QEMU that was found for it. */
+    LocalRun process(QemuProcess qemu) {
+        return new LocalRun(
+                vmId,
+                run,
+                name,
+                uuid,
+                datastores,
+                phase,
+                qemu.pid(),
+                qemu.startTicks(),
+                intended,
+                detail,
+                startCommandedNanos,
+                unknownOutcome,
+                transfer,
+                qemu.member());
     }
 
     public LocalRun ending(EndCause cause, String why) {
@@ -106,15 +133,26 @@ public record LocalRun(
                 detail,
                 startCommandedNanos,
                 unknownOutcome,
-                transfer);
+                transfer,
+                member);
+    }
+
+    /** A member would wake with writes from before its partners have evicted it. */
+    public boolean parkable() {
+        return hasGuest() && !member;
     }
 
     /** Its process is a guest's QEMU that has run, and is to run on or to shut down in order. */
-    public boolean parkable() {
+    public boolean hasGuest() {
         boolean wanted = phase == Phase.STOPPING
                 ? intended == EndCause.END_CAUSE_COMMANDED
                 : lasting() && phase != Phase.STARTING;
         return wanted && pid != 0 && transfer != Transfer.INCOMING;
+    }
+
+    /** Its process is known, and has not begun to end. */
+    public boolean processLives() {
+        return QemuProcesses.startTicks(pid).equals(Optional.of(startTicks)) && !QemuProcesses.dying(pid);
     }
 
     /** Its QEMU may not have its memory yet. */
@@ -149,7 +187,8 @@ public record LocalRun(
                 newDetail,
                 newStartCommandedNanos,
                 newUnknownOutcome,
-                newTransfer);
+                newTransfer,
+                member);
     }
 
     /** A run that is just being prepared. */
@@ -167,6 +206,7 @@ public record LocalRun(
                 "",
                 0,
                 false,
-                Transfer.NONE);
+                Transfer.NONE,
+                false);
     }
 }

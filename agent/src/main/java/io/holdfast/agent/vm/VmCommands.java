@@ -269,6 +269,15 @@ public final class VmCommands {
             parts.ends().gone(localRun);
         }
         parts.changed().run();
+        parts.drivers()
+                .joined(
+                        localRun.vmId(),
+                        command.getStartVm().getDisksList(),
+                        parts.environment().get().datastores(),
+                        () -> parts.localRuns()
+                                .find(localRun.vmId())
+                                .filter(r -> r.run() == localRun.run() && r.processLives())
+                                .isPresent());
         return result;
     }
 

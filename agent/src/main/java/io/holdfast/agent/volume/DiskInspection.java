@@ -2,6 +2,7 @@ package io.holdfast.agent.volume;
 
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.protocol.agent.Command;
@@ -40,10 +41,14 @@ public final class DiskInspection {
                     .setDiskContent(
                             asked.getMeasure()
                                     ? measured(asked.getDatastore(), asked.getDisk())
-                                    : content(
-                                            asked.getDatastore(),
-                                            asked.getDisk().getVolume(),
-                                            asked.getBoots()))
+                                    : Sharing.shared(asked.getDisk())
+                                            ? sharedContent(
+                                                    asked.getDatastore(),
+                                                    asked.getDisk().getVolume())
+                                            : content(
+                                                    asked.getDatastore(),
+                                                    asked.getDisk().getVolume(),
+                                                    asked.getBoots()))
                     .build();
         } catch (IOException | IllegalArgumentException e) {
             return Results.failed(command.getOperationId(), String.valueOf(e.getMessage()));
@@ -65,6 +70,11 @@ public final class DiskInspection {
     public DiskContent content(Datastore datastore, String volume, boolean boots)
             throws IOException, InterruptedException {
         return drivers.opening(datastore).content(volume, boots, initiator);
+    }
+
+    /** See {@link StorageDriver#sharedContent}. */
+    DiskContent sharedContent(Datastore datastore, String volume) throws IOException, InterruptedException {
+        return drivers.opening(datastore).sharedContent(volume, initiator);
     }
 
     /** See {@link StorageDriver#snapshot}. */

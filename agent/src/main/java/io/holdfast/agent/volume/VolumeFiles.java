@@ -7,7 +7,9 @@ import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.Abilities.Allocation;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.PrivateFiles;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.storage.directory.Spool;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.FirmwareVolume;
 import io.holdfast.protocol.agent.Command;
@@ -30,6 +32,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -71,8 +74,13 @@ public final class VolumeFiles {
         private final String name;
         private final VolumeStore store;
         private final SpaceGuard space;
+        private final boolean shared;
 
-        private Draft(Datastore datastore, String file, String name) throws IOException {
+        /** Of a shared volume: the file that has yet to be made raw. */
+        private @Nullable Path upload;
+
+        private Draft(Datastore datastore, String file, String name, boolean shared) throws IOException {
+            this.shared = shared;
             this.datastore = datastore;
             this.file = file;
             this.name = name;
@@ -87,6 +95,10 @@ public final class VolumeFiles {
 
         /** The same, for so many bytes. */
         public Path path(long sizeBytes) throws IOException {
+            if (shared) {
+                upload = store.inbox(name + "-upload", sizeBytes);
+                return upload;
+            }
             return store.inbox(name, sizeBytes);
         }
 
@@ -95,7 +107,7 @@ public final class VolumeFiles {
                 VolumeStore.Source source, long sizeBytes, VolumeStore.Converter converter, Consumer<String> giveUp)
                 throws IOException, InterruptedException {
             requireRoom(source, sizeBytes);
-            store.copy(source, name, sizeBytes, arguments -> {
+            copy(source, sizeBytes, arguments -> {
                 if (allocation(datastore) != Allocation.AT_EACH_WRITE) {
                     converter.convert(arguments); // The volume has its room already.
                     return;
@@ -109,6 +121,30 @@ public final class VolumeFiles {
             });
         }
 
+        private void copy(VolumeStore.Source source, long sizeBytes, VolumeStore.Converter converter)
+                throws IOException, InterruptedException {
+            if (shared) {
+                create(sizeBytes);
+                converter.convert(source.between(List.of("-n", "--target-is-zero", "-O", "raw"), image()));
+            } else {
+                store.copy(source, name, sizeBytes, converter);
+            }
+        }
+
+        private DiskFormat format() {
+            return shared ? DiskFormat.DISK_SHARED : VolumeFiles.format(datastore);
+        }
+
+        private String image() throws IOException {
+            return inspection.image(datastore, name, format());
+        }
+
+        /** It gets all its room when it is made. */
+        private boolean thick() {
+            return allocation(datastore) == Allocation.AT_CREATION
+                    || (shared && allocation(datastore) == Allocation.AHEAD);
+        }
+
         /** A source is measured only where its whole size would not fit, for that reads all its tables. */
         private void requireRoom(VolumeStore.Source source, long sizeBytes) throws IOException, InterruptedException {
             if (sizeBytes > space.spare()) {
@@ -119,15 +155,18 @@ public final class VolumeFiles {
 
         /** Makes it an empty disk. */
         public void create(long sizeBytes) throws IOException, InterruptedException {
-            store.create(name, sizeBytes, format(datastore));
+            if (shared && allocation(datastore) == Allocation.AHEAD) {
+                // Thin volumes beside it must still be able to grow.
+                space.require(sizeBytes);
+            }
+            store.create(name, sizeBytes, format());
         }
 
         /** Has that empty disk written. */
         public void write(long sizeBytes, Content content) throws IOException, InterruptedException {
-            VolumeStore.Room room = store.room(name, sizeBytes);
-            // A thick volume has all its room already.
-            boolean thick = allocation(datastore) == Allocation.AT_CREATION;
-            content.write(inspection.image(datastore, name, format(datastore)), (offset, length) -> {
+            boolean thick = thick();
+            VolumeStore.Room room = thick ? (_, _) -> {} : store.room(name, sizeBytes);
+            content.write(image(), (offset, length) -> {
                 space.writes(thick ? 0 : length);
                 room.make(offset, length);
             });
@@ -135,8 +174,13 @@ public final class VolumeFiles {
 
         /** Gives the volume its name, and says what it holds. */
         public CommandResult.Builder finish(String operationId) throws IOException, InterruptedException {
+            if (upload != null) {
+                Spool.Stored stored = Spool.stored(upload);
+                requireRoom(stored.source(), stored.sizeBytes());
+                copy(stored.source(), stored.sizeBytes(), Spool.converter(Drivers.of(datastore)));
+            }
             store.complete(name);
-            var content = inspection.content(datastore, name, false);
+            var content = content(datastore, name, shared);
             require(datastore);
             store.publish(name, file);
             return Results.done(operationId).toBuilder().setDiskContent(content);
@@ -144,8 +188,19 @@ public final class VolumeFiles {
 
         @Override
         public void close() throws IOException {
-            store.discard(name);
+            try {
+                store.discard(name);
+            } finally {
+                if (upload != null) {
+                    Files.deleteIfExists(upload);
+                }
+            }
         }
+    }
+
+    private DiskContent content(Datastore datastore, String volume, boolean shared)
+            throws IOException, InterruptedException {
+        return shared ? inspection.sharedContent(datastore, volume) : inspection.content(datastore, volume, false);
     }
 
     /**
@@ -162,7 +217,7 @@ public final class VolumeFiles {
                 .setVolume(copy.getSourceVolume())
                 .build();
         String volume = Drivers.of(datastore).checkedName(disk, datastores.get());
-        DiskContent content = inspection.content(datastore, volume, false);
+        DiskContent content = content(datastore, volume, Sharing.shared(copy.getSourceFormat()));
         if (copy.getSourceFormat() == DiskFormat.DISK_QCOW2
                 && !content.getOtherFile().isEmpty()) {
             throw new IOException("it needs another file, " + content.getOtherFile());
@@ -222,18 +277,23 @@ public final class VolumeFiles {
 
     /** A volume that a former try has made whole; null: none has. */
     @Nullable
-    public CommandResult present(Datastore datastore, String file, String operationId)
+    public CommandResult present(Datastore datastore, String file, String operationId, boolean shared)
             throws IOException, InterruptedException {
         String name = checked(datastore, file);
         return store(datastore).has(name)
                 ? Results.done(operationId).toBuilder()
-                        .setDiskContent(inspection.content(datastore, name, false))
+                        .setDiskContent(content(datastore, name, shared))
                         .build()
                 : null;
     }
 
     /** @throws IllegalArgumentException it can't be a volume there */
     public Draft draft(Datastore datastore, String file, String operationId) throws IOException {
+        return draft(datastore, file, operationId, false);
+    }
+
+    /** @param shared it becomes a raw volume that several VMs may write */
+    public Draft draft(Datastore datastore, String file, String operationId, boolean shared) throws IOException {
         String name = checked(datastore, file);
         VolumeStore store = store(datastore);
         if (store.has(name)) {
@@ -241,7 +301,7 @@ public final class VolumeFiles {
         }
         // What a dead host has left can be as large as the disk. A try that still runs loses its draft, and fails.
         store.discardAll(name);
-        return new Draft(datastore, name, VolumeStore.DRAFT + name + "-" + operationId);
+        return new Draft(datastore, name, VolumeStore.DRAFT + name + "-" + operationId, shared);
     }
 
     public void read(Datastore datastore, String file, VolumeStore.Reading reading)
@@ -312,11 +372,12 @@ public final class VolumeFiles {
     private CommandResult made(Command command, Datastore datastore, String file, long sizeBytes, Making making) {
         String id = command.getOperationId();
         try {
-            CommandResult earlier = present(datastore, file, id);
+            boolean shared = command.getCreateVolume().getFormat() == DiskFormat.DISK_SHARED;
+            CommandResult earlier = present(datastore, file, id, shared);
             if (earlier != null && earlier.getDiskContent().getSizeBytes() == sizeBytes) {
                 return earlier;
             }
-            try (Draft draft = draft(datastore, file, id)) {
+            try (Draft draft = draft(datastore, file, id, shared)) {
                 making.make(draft);
                 return draft.finish(id).build();
             }
@@ -345,7 +406,7 @@ public final class VolumeFiles {
 
     private void blank(Datastore datastore, String file, long sizeBytes, String operationId, Making then)
             throws IOException, InterruptedException {
-        if (present(datastore, file, operationId) != null) {
+        if (present(datastore, file, operationId, false) != null) {
             return;
         }
         try (Draft draft = draft(datastore, file, operationId)) {
@@ -371,6 +432,10 @@ public final class VolumeFiles {
 
     private CommandResult empty(Command command) {
         CreateVolume asked = command.getCreateVolume();
+        if (asked.getFormat() == DiskFormat.DISK_SHARED) {
+            long bytes = Sharing.volumeBytes(asked.getSizeBytes());
+            return made(command, asked.getDatastore(), asked.getFile(), bytes, draft -> draft.create(bytes));
+        }
         return made(
                 command,
                 asked.getDatastore(),

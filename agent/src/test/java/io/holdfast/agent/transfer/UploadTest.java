@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.holdfast.agent.DiskDirectory;
 import io.holdfast.agent.backup.OpenImage;
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.volume.DiskInspection;
 import io.holdfast.agent.volume.LaidOut;
 import io.holdfast.agent.volume.VolumeFiles;
@@ -143,6 +144,26 @@ class UploadTest {
 
     private static String sum(String algorithm, byte[] file) throws Exception {
         return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(file));
+    }
+
+    @Test
+    void aRawDiskBecomesASharedVolume() throws Exception {
+        isSharedAndRaw(send(asked(disk).setRawDisk(true).setShared(true), disk, disk.length)
+                .join());
+    }
+
+    @Test
+    void aQcow2BecomesARawSharedVolume() throws Exception {
+        DiskTools.run(List.of("qemu-img", "convert", "-O", "qcow2", folder + "/disk.raw", folder + "/packed"), 120);
+        byte[] file = Files.readAllBytes(folder.resolve("packed"));
+        isSharedAndRaw(send(asked(file).setShared(true), file, file.length).join());
+    }
+
+    private void isSharedAndRaw(CommandResult made) throws IOException {
+        assertThat(made.getDiskContent()).as(made.getMessage()).isEqualTo(Sharing.content(disk.length));
+        assertThat(files()).containsExactly(store.resolve("new"));
+        assertThat(Files.mismatch(store.resolve("new"), folder.resolve("disk.raw")))
+                .isEqualTo(-1);
     }
 
     @Test

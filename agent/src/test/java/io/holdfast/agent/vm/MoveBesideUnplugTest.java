@@ -90,7 +90,8 @@ class MoveBesideUnplugTest {
                 "",
                 0,
                 false,
-                LocalRun.Transfer.NONE));
+                LocalRun.Transfer.NONE,
+                false));
         RunJournal journal = new RunJournal(folder);
         journal.running(RunJournal.Entry.open("vm", 1, "web", Set.of(), "boot", RunJournal.Phase.RUNNING, 0));
         KeeperView keeper = new KeeperView(new StatusBoard(folder, "host", "boot"), System::nanoTime);

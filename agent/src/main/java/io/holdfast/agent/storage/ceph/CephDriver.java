@@ -6,6 +6,7 @@ import io.holdfast.agent.storage.Abilities;
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Login;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.protocol.agent.Datastore;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The RBD images of one Ceph pool. They are raw, whatever a guest has written there. */
 public record CephDriver(Datastore datastore) implements StorageDriver {
@@ -141,6 +143,32 @@ public record CephDriver(Datastore datastore) implements StorageDriver {
                 RbdImage image = new RbdImage(rados, volume)) {
             image.checkLocking();
             image.evictClients();
+        }
+    }
+
+    @Override
+    public DiskContent sharedContent(String volume, String initiator) throws IOException {
+        try (Rados rados = Rados.connect(datastore.getCeph());
+                RbdImage image = new RbdImage(rados, volume)) {
+            image.checkShareable();
+            return Sharing.content(image.sizeBytes());
+        }
+    }
+
+    @Override
+    public void join(Disk disk, String vmId) throws IOException {
+        try (Rados rados = Rados.connect(datastore.getCeph());
+                RbdImage image = new RbdImage(rados, disk.getVolume())) {
+            image.checkShareable();
+            new MemberClients(rados, image).evictFormer(vmId);
+        }
+    }
+
+    @Override
+    public void joined(Disk disk, String vmId, BooleanSupplier lives) throws IOException {
+        try (Rados rados = Rados.connect(datastore.getCeph());
+                RbdImage image = new RbdImage(rados, disk.getVolume())) {
+            new MemberClients(rados, image).note(vmId, lives);
         }
     }
 }

@@ -17,6 +17,9 @@ public final class RbdImage implements AutoCloseable {
     /** Ceph's defaults: layering, exclusive-lock, object-map, fast-diff and deep-flatten. */
     private static final long FEATURES = 61;
 
+    /** Layering and deep-flatten. The others need the lock, which a dead member would keep from its partners. */
+    private static final long SHARED_FEATURES = 33;
+
     private static final String LOCK = "rbd_lock";
     private static final int TOO_SMALL = -34;
     private static final long TEXT_BYTES = 4096;
@@ -64,7 +67,7 @@ public final class RbdImage implements AutoCloseable {
     }
 
     /** Makes a thin image. */
-    public static void create(Rados rados, String name, long sizeBytes) throws IOException {
+    public static void create(Rados rados, String name, long sizeBytes, boolean shared) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             rados.check(
                     "create image " + name,
@@ -73,7 +76,7 @@ public final class RbdImage implements AutoCloseable {
                             rados.io(),
                             name,
                             sizeBytes,
-                            FEATURES,
+                            shared ? SHARED_FEATURES : FEATURES,
                             arena.allocate(ValueLayout.JAVA_INT)));
         }
     }
@@ -168,8 +171,17 @@ public final class RbdImage implements AutoCloseable {
     /** With this feature every writer names itself in the image's lock before its first write. */
     public void checkLocking() throws IOException {
         if ((number("rbd_get_features") & EXCLUSIVE_LOCK) == 0) {
-            throw new IOException("image " + name + " has no lock; type: rbd feature enable " + rados.pool() + "/"
-                    + name + " exclusive-lock");
+            throw new IOException("image " + name + " has no lock; if no VMs share it, type: rbd feature enable "
+                    + rados.pool() + "/" + name + " exclusive-lock");
+        }
+    }
+
+    /** Throws unless several clients can write side by side. */
+    void checkShareable() throws IOException {
+        if ((number("rbd_get_features") & EXCLUSIVE_LOCK) != 0) {
+            throw new IOException("image " + name
+                    + " has an exclusive lock, so it can't be shared; while no VM uses it, type: rbd feature disable "
+                    + rados.pool() + "/" + name + " object-map fast-diff exclusive-lock");
         }
     }
 
@@ -206,7 +218,7 @@ public final class RbdImage implements AutoCloseable {
         return answers.length > 0 && ByteBuffer.wrap(answers).getInt() != 0;
     }
 
-    private List<String> watchers() throws IOException {
+    List<String> watchers() throws IOException {
         MemorySegment entries = arena.allocate(MOST_ENTRIES * ENTRY_BYTES, Long.BYTES);
         MemorySegment size = arena.allocateFrom(ValueLayout.JAVA_LONG, MOST_ENTRIES);
         rados.check("list the clients of " + name, LibCeph.call("rbd_watchers_list", image, entries, size));
@@ -254,7 +266,7 @@ public final class RbdImage implements AutoCloseable {
     }
 
     /** The object that clients watch and lock. */
-    private String header() throws IOException {
+    String header() throws IOException {
         MemorySegment id = arena.allocate(TEXT_BYTES);
         rados.check("read the id of " + name, LibCeph.call("rbd_get_id", image, id, TEXT_BYTES));
         return "rbd_header." + id.getString(0);

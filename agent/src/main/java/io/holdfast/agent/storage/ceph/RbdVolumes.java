@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage.ceph;
 
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.directory.Spool;
 import io.holdfast.protocol.agent.Datastore;
@@ -34,11 +35,11 @@ record RbdVolumes(Datastore datastore) implements Spool.Behind {
 
     @Override
     public void create(String draft, long sizeBytes, DiskFormat format) throws IOException {
-        if (format != DiskFormat.DISK_RAW) {
+        if (format != DiskFormat.DISK_RAW && format != DiskFormat.DISK_SHARED) {
             throw new IOException("volumes on Ceph are raw");
         }
         try (Rados rados = connect()) {
-            RbdImage.create(rados, draft, Math.ceilDiv(sizeBytes, SECTOR) * SECTOR);
+            RbdImage.create(rados, draft, Math.ceilDiv(sizeBytes, SECTOR) * SECTOR, Sharing.shared(format));
         }
     }
 

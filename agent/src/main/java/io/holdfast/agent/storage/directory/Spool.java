@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Where an upload to Ceph or a SAN waits on the host's own disk, because qemu-img can't convert a stream. */
 public final class Spool {
@@ -56,10 +57,19 @@ public final class Spool {
     /** Makes the draft of what its inbox holds, if it has one. */
     private static void deliver(String draft, VolumeStore store, StorageDriver driver)
             throws IOException, InterruptedException {
-        if (!FILES.has(draft)) {
-            return;
+        if (FILES.has(draft)) {
+            Stored upload = stored(FILES.directory().resolve(draft));
+            store.copy(upload.source(), draft, upload.sizeBytes(), converter(driver));
         }
-        DiskContent content = FILES.driver().content(draft, false, "");
+    }
+
+    /** The disk in an uploaded file. */
+    public record Stored(VolumeStore.Source source, long sizeBytes) {}
+
+    public static Stored stored(Path file) throws IOException, InterruptedException {
+        StorageDriver folder = new DirectoryVolumes(Objects.requireNonNull(file.getParent())).driver();
+        String name = String.valueOf(file.getFileName());
+        DiskContent content = folder.content(name, false, "");
         // The conversion would copy any file of this host that the upload names.
         if (!content.getOtherFile().isEmpty()) {
             throw new IOException("it needs another file, " + content.getOtherFile());
@@ -69,12 +79,16 @@ public final class Spool {
             case "qcow2" -> DiskFormat.DISK_QCOW2;
             default -> throw new IOException("its format is " + content.getFormat() + "; convert it to QCOW2");
         };
-        var source = new VolumeStore.Source(FILES.driver().image(draft, format, ""));
-        store.copy(source, draft, content.getSizeBytes(), arguments -> {
+        return new Stored(new VolumeStore.Source(folder.image(name, format, "")), content.getSizeBytes());
+    }
+
+    /** Copies an upload to this datastore. */
+    public static VolumeStore.Converter converter(StorageDriver driver) {
+        return arguments -> {
             List<String> tool = new ArrayList<>(List.of("qemu-img", "convert", "-t", "none"));
             tool.addAll(arguments);
             DiskTools.work(tool, driver);
-        });
+        };
     }
 
     public static void discard(String draft) throws IOException {

@@ -4,6 +4,7 @@ import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.LeaseAreas;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.rule.LeaseTimes;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.UnknownDriver;
 import io.holdfast.agent.storage.ceph.CephDriver;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,11 +149,28 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
         }
     }
 
-    /** See {@link StorageDriver#takeOver}; for each writable disk. */
-    public void takeOver(List<Disk> disks, Map<String, Datastore> datastores) throws IOException {
+    /** See {@link StorageDriver#takeOver} and {@link StorageDriver#join}. */
+    public void takeOver(String vmId, List<Disk> disks, Map<String, Datastore> datastores) throws IOException {
         for (Disk disk : disks) {
-            if (!disk.getReadOnly()) {
+            if (Sharing.shared(disk)) {
+                opening(disk.getDatastoreId(), datastores).join(disk, vmId);
+            } else if (!disk.getReadOnly()) {
                 opening(disk.getDatastoreId(), datastores).takeOver(disk.getVolume());
+            }
+        }
+    }
+
+    /** See {@link StorageDriver#joined}. A failure is only logged, for the guest runs already. */
+    public void joined(String vmId, List<Disk> disks, Map<String, Datastore> datastores, BooleanSupplier lives) {
+        for (Disk disk : disks.stream().filter(Sharing::shared).toList()) {
+            try {
+                leased(disk.getDatastoreId(), datastores).joined(disk, vmId, lives);
+            } catch (IOException e) {
+                LOG.warn(
+                        "the next run of VM {} can't shut this one out of {}: {}",
+                        vmId,
+                        disk.getVolume(),
+                        e.getMessage());
             }
         }
     }

@@ -10,11 +10,13 @@ import io.holdfast.agent.storage.Abilities;
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.LunPath;
@@ -127,8 +129,37 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
     }
 
     @Override
+    public String image(String volume, DiskFormat format, String initiator) throws IOException {
+        return Sharing.shared(format) ? raw(volume).image() : StorageDriver.super.image(volume, format, initiator);
+    }
+
+    @Override
+    public DiskContent sharedContent(String volume, String initiator) throws IOException {
+        return Sharing.content(raw(volume).sizeBytes());
+    }
+
+    private RawVolume raw(String volume) throws IOException {
+        return RawVolume.on(group().open(volume))
+                .orElseThrow(
+                        () -> new IOException("volume " + volume + " was not made as a shared disk; copy it into one"));
+    }
+
+    @Override
+    public void join(Disk disk, String vmId) throws IOException {
+        long has = raw(disk.getVolume()).sizeBytes();
+        if (has != Sharing.volumeBytes(disk.getSizeBytes())) {
+            throw new IOException(
+                    "shared volume " + disk.getVolume() + " has " + has + " bytes, and the VM's record says "
+                            + disk.getSizeBytes() + "; detach the disk, and attach it again");
+        }
+    }
+
+    @Override
     public DiskSource diskSource(Disk disk, Collection<Datastore> all, String initiator) {
         Path device = VolumeGroup.device(datastore, checkedName(disk, all));
+        if (disk.getFormat() == DiskFormat.DISK_SHARED) {
+            return new RawVolume(device, Sharing.volumeBytes(disk.getSizeBytes())).source();
+        }
         if (disk.getFormat() != DiskFormat.DISK_QCOW2) {
             // Beyond its QCOW2, a logical volume holds what deleted volumes have left.
             throw new IllegalArgumentException(

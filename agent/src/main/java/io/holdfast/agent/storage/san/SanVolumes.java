@@ -2,6 +2,7 @@ package io.holdfast.agent.storage.san;
 
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.directory.Spool;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.VolumeUse;
@@ -13,9 +14,10 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Volumes as QCOW2 in the logical volumes of a SAN. */
+/** Volumes in the logical volumes of a SAN. All but the shared ones are QCOW2. */
 record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
     /** QCOW2's tables take less than this share of a disk, and these clusters. */
     private static final int TABLES_SHARE = 4096;
@@ -34,6 +36,11 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
 
     @Override
     public void create(String draft, long sizeBytes, DiskFormat format) throws IOException, InterruptedException {
+        if (format == DiskFormat.DISK_SHARED) {
+            long bytes = Sharing.volumeBytes(sizeBytes);
+            new RawVolume(group.allocate(draft, RawVolume.roomFor(bytes)), bytes).layOut();
+            return;
+        }
         if (format != DiskFormat.DISK_QCOW2) {
             throw new IOException("volumes on a SAN are QCOW2");
         }
@@ -110,11 +117,13 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
     @Override
     public void read(String name, Reading reading) throws IOException, InterruptedException {
         Path device = group.open(name);
-        long end = VolumeGroup.imageBytes(device);
+        Optional<RawVolume> raw = RawVolume.on(device);
+        long begin = raw.isPresent() ? RawVolume.MARGIN_BYTES : 0;
+        long end = raw.isPresent() ? raw.get().sizeBytes() : VolumeGroup.imageBytes(device);
         try (FileChannel volume = FileChannel.open(device)) {
             ByteBuffer piece = ByteBuffer.allocate(PIECE);
             reading.read(end, offset -> {
-                volume.read(piece.clear().limit((int) Math.min(PIECE, end - offset)), offset);
+                volume.read(piece.clear().limit((int) Math.min(PIECE, end - offset)), begin + offset);
                 return piece.flip();
             });
         }

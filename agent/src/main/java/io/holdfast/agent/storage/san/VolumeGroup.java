@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The volumes of one SAN datastore on this host: a QCOW2 in a logical volume each.
+ * The volumes of one SAN datastore on this host: a QCOW2 or a {@link RawVolume} in a logical volume each.
  *
  * <p>Freed extents go to the next volume, so a late write would damage a stranger. Therefore a draft belongs to the
  * machine that made it, and only that machine removes it: after its kernel has let go of the device, and after the
@@ -205,13 +205,18 @@ public final class VolumeGroup {
 
     /** Makes a draft for a disk of this size, and gives its device. A thin one has only its headroom. */
     public Path create(String draft, long sizeBytes) throws IOException {
+        return allocate(draft, thin ? 2 * headroom(sizeBytes) : roomFor(sizeBytes, 0));
+    }
+
+    /** Makes a draft whose device has at least so many bytes. */
+    Path allocate(String draft, long deviceBytes) throws IOException {
         String name = logical(draft);
         synchronized (closedNanos) {
             draftsInUse.add(name);
             closedNanos.remove(name);
             discards.remove(name);
         }
-        lvm.create(name, thin ? 2 * headroom(sizeBytes) : roomFor(sizeBytes, 0));
+        lvm.create(name, deviceBytes);
         return open(draft);
     }
 

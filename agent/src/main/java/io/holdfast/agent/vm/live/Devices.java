@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm.live;
 
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.vm.DiskSlot;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.HaltedGuests;
@@ -119,6 +120,9 @@ public final class Devices {
                 && !run.datastores().contains(plug.getDisk().getDatastoreId())) {
             return notPlugged(id, "no lease of the run covers that datastore");
         }
+        if (Sharing.shared(plug.getDisk()) && !run.member()) {
+            return notPlugged(id, "the VM was started without a shared disk; stop it, and add the first one then");
+        }
         DomainXml.Environment environment = parts.environment().get();
         try {
             Document live = live(run);
@@ -128,17 +132,18 @@ public final class Devices {
             }
             StorageLogin.tell(parts.hypervisor(), List.of(plug.getDisk().getDatastoreId()), environment.datastores());
             if (plug.hasDisk()) {
-                parts.drivers().takeOver(List.of(plug.getDisk()), environment.datastores());
+                parts.drivers().takeOver(run.vmId(), List.of(plug.getDisk()), environment.datastores());
                 parts.drivers().open(List.of(plug.getDisk()), environment.datastores());
             }
             IoXml io = IoXml.plugged(new LiveShape(live), plug.getLimits());
             Xml device = plug.hasDisk()
-                    ? DomainXml.disk(plug.getDisk(), freeSlot(live, plug), io, environment)
+                    ? DomainXml.disk(plug.getDisk(), freeSlot(live, plug), io, run.member(), environment)
                     : DomainXml.nic(plug.getNic(), plug.getDevices(), io, environment);
             boolean onPci = !plug.hasDisk() || plug.getDevices().getDiskBus() == DiskBus.VIRTIO_BLK;
             Xml address =
                     onPci ? new LiveLayout(live).freeAddress(plug.getSlot().getPci()) : Xml.NOTHING;
             parts.hypervisor().plug(run.uuid(), device.add(address).toString());
+            parts.drivers().joined(run.vmId(), List.of(plug.getDisk()), environment.datastores(), run::processLives);
             LOG.info("VM {} run {} has got a device", run.vmId(), run.run());
             return Results.done(id);
         } catch (Hypervisor.Failure e) {
@@ -300,7 +305,7 @@ public final class Devices {
     /** Where a disk lies, as libvirt describes it. */
     static Element source(Disk disk, DomainXml.Environment environment) {
         try {
-            Element wanted = Dom.parse(DomainXml.disk(disk, new DiskSlot(DiskBus.VIRTIO_BLK, 0), environment)
+            Element wanted = Dom.parse(DomainXml.disk(disk, new DiskSlot(DiskBus.VIRTIO_SCSI, 0), environment)
                             .toString())
                     .getDocumentElement();
             return Dom.elements(wanted, "source").getFirst();

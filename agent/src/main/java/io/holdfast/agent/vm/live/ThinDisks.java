@@ -270,13 +270,20 @@ public final class ThinDisks implements Runnable {
                 String file = node.get("file").getAsString();
                 Path device = Path.of(file);
                 Datastore datastore = thin.get(device.getParent());
-                if (datastore != null) {
+                if (datastore != null && !raw(file, nodes)) {
                     String name = node.get("node-name").getAsString();
                     volumes.add(new Volume(name, datastore, device, sizes.getOrDefault(file, 0L)));
                 }
             }
         }
         return volumes;
+    }
+
+    /** A shared volume has all its room. QEMU names a part of a device by a text of JSON. */
+    private static boolean raw(String device, List<JsonObject> nodes) {
+        return nodes.stream()
+                .filter(node -> node.get("drv").getAsString().equals("raw"))
+                .anyMatch(node -> node.get("file").getAsString().contains('"' + device + '"'));
     }
 
     private List<JsonObject> ask(LocalRun run, String question) throws Hypervisor.Failure, IOException {

@@ -206,6 +206,9 @@ public final class MigrationSource {
                 .orElseThrow(() -> new Admission.Refusal("not-here", "the run isn't here"));
         admission.checkStillAllowed(command.getEpoch(), migrate.getGenerationsList(), localRun.datastores());
         admission.checkNotSiteFrozen(localRun);
+        if (localRun.member()) {
+            throw new Admission.Refusal("impossible-here", LocalRun.NEVER_PAUSED);
+        }
         FormerMounts.refuse(parts, localRun);
         AtomicBoolean begun = new AtomicBoolean();
         parts.localRuns().change(localRun.vmId(), localRun.run(), r -> {

@@ -41,7 +41,8 @@ class GuestProbesTest {
                 "",
                 0,
                 false,
-                LocalRun.Transfer.NONE));
+                LocalRun.Transfer.NONE,
+                false));
         return runs;
     }
 

@@ -135,6 +135,17 @@ class ThinDisksTest {
         assertThat(deviceMebibytes()).isEqualTo(13);
     }
 
+    @Test
+    void aSharedVolumeIsNeverExtended() throws IOException {
+        ask("{'execute':'blockdev-del','arguments':{'node-name':'disk'}}");
+        assertThat(ask("{'execute':'blockdev-add','arguments':{'node-name':'disk','driver':'raw','offset':4096,"
+                        + "'file':{'driver':'host_device','filename':'" + device + "'}}}"))
+                .contains("return");
+        write("7M 4k");
+        thin.round(0);
+        assertThat(deviceMebibytes()).isEqualTo(8);
+    }
+
     /** The only sign is a write that has failed, as for a guest that starts on a full volume. */
     @Test
     void aWriteBeyondTheEndWaitsForRoomUntilTheGroupHasSome() throws Exception {
