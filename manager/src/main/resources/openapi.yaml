@@ -5943,7 +5943,7 @@ components:
         readOnly: {type: boolean}
         format: {type: string, enum: [raw, qcow2], description: Found out when the VM was created}
         sharing: {$ref: '#/components/schemas/Sharing'}
-        sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it'}
+        sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it, also those that the caller does not see'}
         address: {type: string, description: 'Where the guest finds it; it stays. `pci-0000:04:00.0` on virtio-blk, else `scsi-0:0:0:UNIT` or `sata-CONTROLLER:PORT`'}
     Nic:
       type: object

@@ -58,6 +58,7 @@ public final class StoredState {
     private PSortedMap<VmId, SnapshotPlan> snapshotPlans = TreePMap.empty();
     private PSortedMap<VmId, Vm> vms = TreePMap.empty();
     private PSortedMap<VmId, Vm> replicated = TreePMap.empty();
+    private PSortedMap<VmId, Vm> sharing = TreePMap.empty();
     private PSortedMap<RuleId, Rule> rules = TreePMap.empty();
     private PSortedMap<String, Service> services = TreePMap.empty();
     private PSortedMap<VmId, GuestFence> fences = TreePMap.empty();
@@ -89,6 +90,7 @@ public final class StoredState {
         snapshotPlans = other.snapshotPlans;
         vms = other.vms;
         replicated = other.replicated;
+        sharing = other.sharing;
         rules = other.rules;
         services = other.services;
         fences = other.fences;
@@ -162,10 +164,12 @@ public final class StoredState {
                 Vm vm = put.vm();
                 vms = vms.plus(vm.id(), vm);
                 replicated = vm.replica() == null ? replicated.minus(vm.id()) : replicated.plus(vm.id(), vm);
+                sharing = vm.sharesDisks() ? sharing.plus(vm.id(), vm) : sharing.minus(vm.id());
             }
             case Change.RemoveVm remove -> {
                 vms = vms.minus(remove.vm());
                 replicated = replicated.minus(remove.vm());
+                sharing = sharing.minus(remove.vm());
             }
             case Change.PutRule put -> rules = rules.plus(put.rule().id(), put.rule());
             case Change.RemoveRule remove -> rules = rules.minus(remove.rule());
@@ -328,6 +332,11 @@ public final class StoredState {
     /** Virtual machines by id. */
     public PSortedMap<VmId, Vm> vms() {
         return vms;
+    }
+
+    /** The VMs with a shared disk: mostly none. */
+    public PSortedMap<VmId, Vm> sharing() {
+        return sharing;
     }
 
     /** The VMs that have a {@link Vm#replica}, in any role. */

@@ -178,6 +178,7 @@ final class Told {
                 knowsTuning,
                 of.knowsMemory(),
                 knowsTuning,
+                knowsTuning,
                 knowsTuning);
     }
 

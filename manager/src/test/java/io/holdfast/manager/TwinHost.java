@@ -9,6 +9,7 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskContent;
+import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Hello;
 import io.holdfast.protocol.agent.Layout;
@@ -163,6 +164,7 @@ final class TwinHost {
                     .setKnowsDiskWork(true)
                     .setKnowsMemory(true)
                     .setKnowsReplication(true)
+                    .setKnowsSharedDisks(true)
                     .setKnowsTuning(true)
                     .setKnowsLinksAndShares(true)
                     .setKnowsFirmwareVolumes(true)
@@ -395,11 +397,13 @@ final class TwinHost {
             case CREATE_VOLUME -> {
                 var volume = command.getCreateVolume();
                 make(volume.getFile(), volume.getSizeBytes(), result);
+                share(volume.getFormat() == DiskFormat.DISK_SHARED, volume.getFile(), result);
             }
             case COPY_VOLUME -> {
                 var volume = command.getCopyVolume();
                 world.copies.add(volume);
                 make(volume.getFile(), volume.getSizeBytes(), result);
+                share(volume.getShared(), volume.getFile(), result);
             }
             case MIRROR_DISK -> {
                 world.files.add(command.getMirrorDisk().getTarget().getVolume());
@@ -462,6 +466,13 @@ final class TwinHost {
             case EXAMINE_DISK, MARK_REPLACED -> world.findings.answer(command, result);
             case INSPECT_DISK -> look(command.getInspectDisk().getDisk(), result);
             default -> {}
+        }
+    }
+
+    /** A volume that is named so meets an older agent. */
+    static void share(boolean asked, String file, CommandResult.Builder result) {
+        if (asked) {
+            result.getDiskContentBuilder().setFormat("raw").setShared(!file.startsWith("older"));
         }
     }
 
@@ -535,5 +546,9 @@ final class TwinHost {
             content.setFormat("qcow2").setSizeBytes(1 << 20);
         }
         result.setDiskContent(content.setDataBytes(volume.startsWith("crammed") ? 900L << 20 : 1 << 20));
+        share(
+                disk.getFormat() == DiskFormat.DISK_SHARED || disk.getFormat() == DiskFormat.DISK_SHARED_LUN,
+                volume,
+                result);
     }
 }

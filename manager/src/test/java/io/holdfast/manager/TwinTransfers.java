@@ -73,7 +73,7 @@ final class TwinTransfers {
                 && (command.hasReceiveVolume() || command.hasReceivePackedVolume())) {
             uploads.add(command);
             var asked = command.hasReceiveVolume() ? command.getReceiveVolume() : command.getReceivePackedVolume();
-            receive(host, asked.getFile(), manager, result).onNext(greeting);
+            receive(host, asked, manager, result).onNext(greeting);
         } else if (command.hasPauseUpload()) {
             manager.resulted(host, pause(host, command.getPauseUpload(), result));
         } else if (command.getSendVolume().getFile().startsWith("web-download")
@@ -100,6 +100,7 @@ final class TwinTransfers {
                     .getDiskContentBuilder()
                     .setFormat("qcow2")
                     .setSizeBytes(asked.getSizeBytes());
+            TwinHost.share(asked.getShared(), asked.getFile(), result);
             Receiving call = new Receiving(host, asked, () -> manager.resulted(host, result.build()));
             manager.dialled(host, call).onNext(greeting);
         } else {
@@ -109,13 +110,15 @@ final class TwinTransfers {
     }
 
     private StreamObserver<Carried> receive(
-            String host, String file, AgentListener manager, CommandResult.Builder result) {
+            String host, ReceiveVolume asked, AgentListener manager, CommandResult.Builder result) {
+        String file = asked.getFile();
         files.add(file);
         result.setOutcome(Outcome.DONE)
                 .getDiskContentBuilder()
                 .setFormat(file.contains("debian") ? "raw" : "qcow2")
                 .setSizeBytes(1 << 20)
                 .setBootRecord(true);
+        TwinHost.share(asked.getShared(), file, result);
         // A volume that is named after a reason is refused for it.
         Stream.of("cut-off", "needs-parent")
                 .filter(file::startsWith)

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param knowsMemory it saves the memory of a guest, and lets a guest go on from it
  * @param knowsLinksAndShares it knows disconnected network adapters, CPU shares and reservations
  * @param knowsReplication it sends and receives points, and knows site leases
+ * @param knowsSharedDisks it runs VMs with shared disks
  */
 public record Hello(
         String bootId,
@@ -41,7 +42,8 @@ public record Hello(
         boolean knowsTuning,
         boolean knowsMemory,
         boolean knowsLinksAndShares,
-        boolean knowsReplication) {
+        boolean knowsReplication,
+        boolean knowsSharedDisks) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -73,6 +75,7 @@ public record Hello(
                 true,
                 true,
                 Set.of(),
+                true,
                 true,
                 true,
                 true,
@@ -109,7 +112,8 @@ public record Hello(
                 knowsTuning,
                 knowsMemory,
                 knowsLinksAndShares,
-                knowsReplication);
+                knowsReplication,
+                knowsSharedDisks);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -137,6 +141,7 @@ public record Hello(
                 false,
                 false,
                 Set.of(),
+                false,
                 false,
                 false,
                 false,

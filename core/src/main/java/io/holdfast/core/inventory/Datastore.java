@@ -56,7 +56,7 @@ public record Datastore(
      */
     public DiskFormat formatFor(DiskFormat wanted) {
         if (wanted.shared()) {
-            return DiskFormat.SHARED;
+            return wanted;
         }
         if (location instanceof Location.San) {
             return DiskFormat.QCOW2;
@@ -67,6 +67,11 @@ public record Datastore(
     /** What so many bytes more of a disk take at once: all on a thick SAN, else nothing before a write. */
     public long reservedFor(long bytes) {
         return location instanceof Location.San san && !san.thin() ? bytes : 0;
+    }
+
+    /** The same for a new volume. No host could extend a shared one under the others, so it is never thin on a SAN. */
+    public long reservedFor(DiskFormat format, long bytes) {
+        return format.shared() && location instanceof Location.San ? bytes : reservedFor(bytes);
     }
 
     /** Whether a disk of this format can grow and keep snapshots here. */

@@ -34,6 +34,11 @@ public record Disk(
         return format.shared();
     }
 
+    /** Both are declared as shared, and in the same way. */
+    public boolean sharedLike(Disk other) {
+        return shared() && format == other.format;
+    }
+
     /** Both lie in one place. */
     public boolean sameVolume(Disk other) {
         return datastore.equals(other.datastore) && volume.equals(other.volume);

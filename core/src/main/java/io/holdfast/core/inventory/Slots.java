@@ -115,10 +115,13 @@ public final class Slots {
         return vm.hardware().machine() == Machine.PC;
     }
 
-    /** SATA has no read-only disks. */
+    /** SATA has neither read-only nor shared disks. */
     private DiskBus bus(Disk disk) {
         DiskBus bus = vm.hardware().devices().diskBus();
-        return bus == DiskBus.SATA && (disk.readOnly() || get(disk.id()).scsi()) ? DiskBus.VIRTIO_SCSI : bus;
+        return bus == DiskBus.SATA
+                        && (disk.readOnly() || disk.shared() || get(disk.id()).scsi())
+                ? DiskBus.VIRTIO_SCSI
+                : bus;
     }
 
     private void fill() {

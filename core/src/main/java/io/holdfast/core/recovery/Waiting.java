@@ -65,6 +65,7 @@ public record Waiting(Reason reason, List<String> arguments) {
         CPU(Message.WAIT_CPU),
         /** The host has not told its CPU since its boot, or not yet the guest's. */
         CPU_UNREAD(Message.WAIT_CPU_UNREAD),
+        SHARED_DISK(Message.WAIT_SHARED_DISK),
         MOVES_AT_A_TIME(Message.WAIT_MOVES_AT_A_TIME),
         OTHERS_MOVE_FIRST(Message.WAIT_OTHERS_MOVE_FIRST),
         RECOVERY_FIRST(Message.WAIT_RECOVERY_FIRST);

@@ -343,6 +343,7 @@ public enum Message implements Wording {
     WAIT_MOVE_NEEDS_STOP(
             "it cannot be migrated live ({0}). Shut it down yourself, or allow that: holdfast vm set {1} --may-power-off true",
             "无法热迁移（{0}）。请自行关机，或允许自动关机：“holdfast vm set {1} --may-power-off true”"),
+    WAIT_SHARED_DISK("it has a shared disk, and must never be paused; use a cold migration", "它有共享磁盘，不能被暂停；请使用冷迁移"),
     WAIT_MOVES_AT_A_TIME("others are migrated from or to these hosts first", "先完成这些主机上的其他迁移"),
     WAIT_CPU(
             "host {0} cannot take it live, because {1}. Migrate it with a restart: holdfast vm migrate {2} {0} --cold",

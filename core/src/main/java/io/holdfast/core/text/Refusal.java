@@ -272,6 +272,45 @@ public enum Refusal implements Text {
             "{1} 的卷 {0} 中保存着快照 {2}。请先删除 {1} 的快照，再移除该磁盘或更改其格式。"),
     REJECT_VOLUME_IS_LEASE(
             "Volume {0} is the lease area of datastore {1}. Use another volume.", "卷 {0} 是数据存储 {1} 的租约区。请使用其他卷。"),
+    REJECT_SHARING_DIFFERS(
+            "Virtual machine {1} has volume {0} with another kind of sharing. Give the disk the same sharing in all virtual machines.",
+            "虚拟机 {1} 以另一种共享方式使用卷 {0}。请在所有虚拟机中为该磁盘设置相同的共享方式。"),
+    REJECT_SHARING_UNDECLARED(
+            "Volume {0} is a shared volume. Attach it with the sharing multi-writer.",
+            "卷 {0} 是共享卷。请以 multi-writer 共享方式挂载。"),
+    REJECT_SHARING_PRIVATE(
+            "Volume {0} was not made for sharing. Make a copy of it with the sharing multi-writer.",
+            "卷 {0} 创建时未设为共享。请以 multi-writer 共享方式创建它的副本。"),
+    REJECT_SHARING_LUN(
+            "SCSI reservations need a whole LUN of an iSCSI datastore. Use one, or the sharing multi-writer.",
+            "SCSI 预留需要 iSCSI 数据存储上的整个 LUN。请使用这样的 LUN，或改用 multi-writer 共享方式。"),
+    REJECT_SHARING_UNFIT(
+            "{0} cannot be shared: it is read-only, an image, or not a disk of its own yet. Leave out the sharing.",
+            "{0} 无法共享：它是只读磁盘、镜像，或尚未成为独立的磁盘。请去掉共享设置。"),
+    REJECT_SHARING_APART(
+            "Rule {0} keeps the virtual machines of this shared disk apart, and could not hold with one more. Give that one a host of its own, or make the rule not strict.",
+            "规则 {0} 要求使用该共享磁盘的虚拟机分开运行，再加一台将无法满足。请为它提供单独的主机，或将规则改为非强制。"),
+    REJECT_SHARING_BUS(
+            "The disk bus virtio-blk passes no SCSI reservations on. Give virtual machine {0} the bus virtio-scsi.",
+            "virtio-blk 磁盘总线不支持 SCSI 预留。请将虚拟机 {0} 的磁盘总线改为 virtio-scsi。"),
+    REJECT_SHARING_RUNS(
+            "Virtual machine {0} runs. Stop it before it gets its first shared disk, or loses its last.",
+            "虚拟机 {0} 正在运行。添加第一块或卸载最后一块共享磁盘前请先关机。"),
+    REJECT_SHARING_COPIES(
+            "Virtual machine {0} has snapshots, a snapshot plan or a replica. Remove those before it gets a shared disk.",
+            "虚拟机 {0} 有快照、快照计划或容灾副本。添加共享磁盘前请先将其删除。"),
+    REJECT_SHARED_COPY(
+            "Virtual machine {0} has a shared disk, which others may write to at any time. So it has no snapshot, suspend, clone, template, export, backup or replica. Back it up from inside the guest, or detach that disk first.",
+            "虚拟机 {0} 有共享磁盘，其他虚拟机可能随时写入，因此不支持快照、挂起、克隆、模板、导出、备份和容灾复制。请在客户机内部备份，或先卸载该磁盘。"),
+    REJECT_SHARED_PAUSE(
+            "Virtual machine {0} has a shared disk, and must never be paused. Stop it before you move one of its own disks.",
+            "虚拟机 {0} 有共享磁盘，不能被暂停。迁移它自己的磁盘前请先关机。"),
+    REJECT_SHARED_FIXED(
+            "Shared disk {0} can neither move nor grow. Add another one, or stop its virtual machines and copy it.",
+            "共享磁盘 {0} 不能迁移或扩容。请另加一块，或关闭使用它的虚拟机后复制。"),
+    REJECT_SHARED_UNKNOWN_RUN(
+            "The unknown virtual machine {1} runs, and may write to shared volume {0}. Stop it first.",
+            "未知虚拟机 {1} 正在运行，可能正在写入共享卷 {0}。请先将其关闭。"),
     REJECT_VOLUME_TWICE(
             "The virtual machine has volume {0} on datastore {1} twice. Leave out one of the two disks.",
             "该虚拟机两次使用了数据存储 {1} 上的卷 {0}。请去掉其中一个磁盘。"),

@@ -11,6 +11,7 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.view.Sharing;
 import io.holdfast.manager.vms.NewVm;
 import io.holdfast.manager.volumes.HostStream;
 import io.holdfast.protocol.agent.Command;
@@ -51,6 +52,7 @@ public final class OvaExport {
         var found = frame.directory().guest(context.pathParam("vm"));
         loop = found.loop();
         vm = found.thing();
+        Sharing.refuseCopyOf(vm);
         disks = vm.guestDisks().stream()
                 .filter(disk -> !disk.id().equals(NewVm.SEED))
                 .toList();

@@ -33,6 +33,7 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.References;
+import io.holdfast.manager.view.Sharing;
 import io.holdfast.manager.vms.NewVm;
 import io.holdfast.manager.volumes.CopyRoom;
 import io.holdfast.manager.volumes.VolumeTask;
@@ -130,6 +131,7 @@ public record BackupRoutes(
 
     private void create(Context context) {
         var found = directory.guest(context.pathParam("vm"));
+        Sharing.refuseCopyOf(found.thing());
         Fields fields = Fields.of(context.body());
         Repository repository = tasks.records().repository(fields.text("repository"));
         boolean full = fields.flag("full", false);

@@ -1,6 +1,7 @@
 package io.holdfast.manager.backups;
 
 import io.holdfast.core.Alarm;
+import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.BackupHistory;
 import io.holdfast.core.backup.BackupPolicy;
@@ -8,6 +9,7 @@ import io.holdfast.core.backup.BackupStatus;
 import io.holdfast.core.backup.Pruning;
 import io.holdfast.core.backup.Repository;
 import io.holdfast.core.decision.placement.Unverified;
+import io.holdfast.core.decision.request.SharedDiskGuard;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -70,6 +72,9 @@ public record BackupTasks(
         Alarm unverified = Unverified.mark(state.stored(), id);
         if (unverified != null) {
             throw new BackupFailure(Words.of(unverified));
+        }
+        if (SharedDiskGuard.copy(vm) instanceof Rejected shared) {
+            throw new BackupFailure(Words.of(ProblemException.of(shared)));
         }
         if (vm == null || unfinished(state, vm)) {
             throw BackupText.VM_UNFINISHED.failure();

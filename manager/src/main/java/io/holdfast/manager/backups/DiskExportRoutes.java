@@ -27,6 +27,7 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.Sharing;
 import io.holdfast.protocol.agent.ExportDisks;
 import io.holdfast.protocol.agent.ExportedDisks;
 import io.javalin.http.Context;
@@ -85,6 +86,7 @@ public final class DiskExportRoutes {
         Vm vm = found.thing();
         State state = found.loop().state();
         Placement placement = state.placements().get(vm.id());
+        Sharing.refuseCopyOf(vm);
         List<Disk> disks =
                 vm.guestDisks().stream().filter(disk -> !disk.readOnly()).toList();
         if (placement == null

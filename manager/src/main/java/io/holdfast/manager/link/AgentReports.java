@@ -80,7 +80,8 @@ public final class AgentReports {
                 hello.getKnowsTuning(),
                 hello.getKnowsMemory(),
                 hello.getKnowsLinksAndShares(),
-                hello.getKnowsReplication());
+                hello.getKnowsReplication(),
+                hello.getKnowsSharedDisks());
     }
 
     /** A report. */

@@ -17,6 +17,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.Sharing;
 import io.holdfast.protocol.peersite.SiteWord;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -129,6 +130,7 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
             if (!loop.state().vms().containsKey(vm.id())) {
                 throw SiteText.ONE_CLUSTER.refusal(name);
             }
+            Sharing.refuseCopyOf(vm);
             if (vm.hardware().firmware().uefi() && vm.firmwareDisk() == null) {
                 throw SiteText.OLD_FIRMWARE.refusal(name);
             }

@@ -100,7 +100,7 @@ final class VolumeOwners {
     private static Set<String> volumes(DSLContext write, RecordJson json, Vm vm) {
         Set<String> result = new TreeSet<>();
         for (Disk disk : vm.disks()) {
-            if (!disk.readOnly()) {
+            if (!disk.readOnly() && !disk.shared()) {
                 result.add(text(write, json, disk));
             }
         }

@@ -123,10 +123,20 @@ public final class VmView {
                     .volume(disk.volume())
                     .sizeBytes(disk.sizeBytes())
                     .readOnly(disk.readOnly())
-                    .format(Texts.code(disk.format()))
+                    .format(Sharing.formatCode(disk.format()))
+                    .sharing(Texts.code(Sharing.of(disk.format())))
+                    .sharedWith(disk.shared() ? partners(state, vm, disk) : null)
                     .address(slots.address(disk)));
         }
         return disks;
+    }
+
+    private static List<Api.Reference> partners(State state, Vm vm, Disk disk) {
+        return state.stored().sharing().values().stream()
+                .filter(other ->
+                        !other.id().equals(vm.id()) && other.disks().stream().anyMatch(disk::sameVolume))
+                .map(other -> References.vm(state, other.id()))
+                .toList();
     }
 
     private static Api.Vm.@Nullable FirmwareVolume firmwareVolume(State state, @Nullable Disk disk) {

@@ -159,7 +159,10 @@ public final class DeviceRoutes {
         Fields fields = Fields.of(context.body());
         if (fields.has("image")) {
             throw ProblemException.about(
-                    "image", ProblemText.FIELD_UNKNOWN, "image", "datastore, volume, sizeBytes, readOnly, replaces");
+                    "image",
+                    ProblemText.FIELD_UNKNOWN,
+                    "image",
+                    "datastore, volume, sizeBytes, readOnly, sharing, replaces");
         }
         NewVm more = new NewVm(vm, Writes.id(context), state);
         boolean replaces = fields.has("replaces");

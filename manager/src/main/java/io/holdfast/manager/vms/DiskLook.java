@@ -10,6 +10,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.volumes.Reception;
 import io.holdfast.protocol.agent.DiskContent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,8 +123,9 @@ public final class DiskLook {
             throw ProblemException.about(
                     field, ProblemText.DISK_NEEDS_FILE, volume, datastore.name(), content.getOtherFile());
         }
+        Reception.requireSharing(volume, disk.format(), content);
         DiskFormat format = switch (content.getFormat()) {
-            case "raw" -> DiskFormat.RAW;
+            case "raw" -> disk.shared() ? disk.format() : DiskFormat.RAW;
             case "qcow2" -> DiskFormat.QCOW2;
             default ->
                 throw ProblemException.about(

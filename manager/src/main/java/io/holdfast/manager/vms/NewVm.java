@@ -28,6 +28,7 @@ import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.Sharing;
 import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
 import io.holdfast.manager.volumes.VolumeNames;
@@ -180,6 +181,7 @@ public final class NewVm {
         List<Disk> disks = new ArrayList<>();
         Vm model = deployed == null ? original : deployed.vm();
         if (original != null) {
+            Sharing.refuseCopyOf(original);
             snapshot = CloneSnapshots.wanted(state, original, id);
             ofOriginal = Belonging.of(state, original);
         }
@@ -368,6 +370,8 @@ public final class NewVm {
     Disk disk(String diskId, Fields disk) {
         DatastoreId datastore = Directory.datastoreIn(state, disk.path("datastore"), disk.text("datastore"))
                 .id();
+        Sharing sharing = Sharing.asked(disk);
+        DiskFormat ofNew = sharing.format(DiskFormat.QCOW2);
         Disk result;
         if (disk.has("volume")) {
             String file = DiskFiles.of(state, id, datastore, disk);
@@ -380,12 +384,12 @@ public final class NewVm {
                     .findFirst()
                     .map(volume -> said < 0 ? said : Math.max(said, volume.sizeBytes()))
                     .orElse(said);
-            result = new Disk(diskId, datastore, file, size, disk.flag("readOnly", false));
+            result = new Disk(
+                    diskId, datastore, file, size, disk.flag("readOnly", false), sharing.format(DiskFormat.RAW));
         } else if (disk.has("image")) {
             Volume image = Directory.volumeIn(state, disk.path("image"), disk.text("image"));
             Rights.present().requireImage(state, disk.path("image"), image.datastore(), image.file());
-            Volume volume = volume(
-                            datastore, diskId, false, DiskFormat.QCOW2, disk.number("sizeBytes", image.sizeBytes()))
+            Volume volume = volume(datastore, diskId, false, ofNew, disk.number("sizeBytes", image.sizeBytes()))
                     .madeOf(new Volume.Source.Copy(image.datastore(), image.file(), image.format()));
             if (volume.sizeBytes() < image.sizeBytes()) {
                 throw ProblemException.about(
@@ -398,7 +402,7 @@ public final class NewVm {
             copies.add(volume);
             result = writable(diskId, volume);
         } else {
-            Volume volume = volume(datastore, diskId, false, DiskFormat.QCOW2, disk.number("sizeBytes"));
+            Volume volume = volume(datastore, diskId, false, ofNew, disk.number("sizeBytes"));
             made.put(volume, Map.of());
             result = writable(diskId, volume);
         }

@@ -62,7 +62,8 @@ public record CopyRoom(HostCalls hosts) {
     }
 
     private long takes(State state, Volume volume) {
-        long reserved = VolumeMaker.datastore(state, volume.datastore()).reservedFor(volume.sizeBytes());
+        long reserved =
+                VolumeMaker.datastore(state, volume.datastore()).reservedFor(volume.format(), volume.sizeBytes());
         Volume.Source.Copy copy = original(volume);
         if (reserved > 0 || copy == null) {
             return reserved;

@@ -118,7 +118,9 @@ public final class LeftoverTimer {
         SnapshotWorks.Store store = SnapshotWorks.Store.unasked(loop);
         for (Vm vm : state.vms().values()) {
             Placement placement = state.guestPlacement(vm.id());
-            for (Disk disk : placement != null && placement.live() ? vm.disks() : List.<Disk>of()) {
+            // The deletion would pause a guest that has a shared disk.
+            for (Disk disk :
+                    placement != null && placement.live() && !vm.sharesDisks() ? vm.disks() : List.<Disk>of()) {
                 List<Snapshot> left = byFile.get(file(disk));
                 if (left != null && !disk.readOnly()) {
                     found.put(

@@ -12,6 +12,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.Sharing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ record NewTemplate(Vm vm, List<Volume> volumes) {
 
     static NewTemplate of(String id, Fields fields, State state, VolumeWorks works) {
         Vm vm = Directory.vmIn(state, FIELD, fields.text(FIELD)).atNextStart();
+        Sharing.refuseCopyOf(vm);
         List<Disk> disks = copied(vm);
         if (disks.isEmpty()) {
             throw ProblemException.about(FIELD, TemplateProblem.TEMPLATE_NO_DISK, vm.name());

@@ -15,6 +15,7 @@ import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.Packing;
 import io.holdfast.protocol.agent.ReceiveVolume;
 import java.io.EOFException;
@@ -109,7 +110,9 @@ public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn)
         if (host == null) {
             throw ProblemException.of(ProblemText.VOLUME_NO_HOST, volume.name(), datastore.name());
         }
-        asked.setDatastore(AgentCommands.datastore(datastore)).setFile(volume.file());
+        asked.setDatastore(AgentCommands.datastore(datastore))
+                .setFile(volume.file())
+                .setShared(volume.format().shared());
         Command.Builder command = asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0
                 ? Command.newBuilder().setReceiveVolume(asked)
                 : Command.newBuilder().setReceivePackedVolume(asked);
@@ -149,6 +152,17 @@ public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn)
         };
     }
 
+    /** An older agent overlooks that a volume is to be shared, so the host has to confirm it. */
+    public static void requireSharing(String volume, DiskFormat wanted, DiskContent seen) {
+        if (wanted.shared() && !(seen.getShared() && seen.getFormat().equals("raw"))) {
+            throw ProblemException.refused(
+                    "disk-not-shareable",
+                    volume
+                            + " cannot be shared. It must be raw, and on Ceph without an exclusive lock. If it is, upgrade the hosts.",
+                    volume + " 无法共享。它必须是 raw 格式，在 Ceph 上还不能启用独占锁。如已满足，请升级主机。");
+        }
+    }
+
     /** What a guest may write into it later is not asked again: format and size are those of now. */
     static Request.FinishVolume finished(Volume volume, CommandResult made) {
         var content = made.getDiskContent();
@@ -156,8 +170,9 @@ public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn)
             throw ProblemException.of(
                     ProblemText.DISK_NEEDS_FILE, volume.name(), volume.file(), content.getOtherFile());
         }
+        requireSharing(volume.name(), volume.format(), content);
         DiskFormat format = switch (content.getFormat()) {
-            case "raw" -> DiskFormat.RAW;
+            case "raw" -> volume.format().shared() ? volume.format() : DiskFormat.RAW;
             case "qcow2" -> DiskFormat.QCOW2;
             default ->
                 throw ProblemException.of(ProblemText.DISK_FORMAT, volume.name(), volume.file(), content.getFormat());

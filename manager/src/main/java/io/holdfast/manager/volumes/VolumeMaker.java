@@ -377,6 +377,7 @@ public final class VolumeMaker {
         }
         asked.setDatastore(AgentCommands.datastore(target))
                 .setFile(volume.file())
+                .setShared(volume.format().shared())
                 .setSourceDatastore(AgentCommands.datastore(source))
                 .setSizeBytes(volume.sizeBytes());
         Command.Builder command = Command.newBuilder().setCopyVolume(asked);

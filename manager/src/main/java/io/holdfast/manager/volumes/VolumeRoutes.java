@@ -36,6 +36,7 @@ import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.usage.VolumeUsage;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.Sharing;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.List;
@@ -200,8 +201,9 @@ public final class VolumeRoutes {
 
     private static Volume volume(String id, DatastoreId datastore, boolean image, Fields fields, State state) {
         String name = name(id, image ? "image" : "volume", fields, state);
+        Sharing sharing = Sharing.asked(fields);
         DiskFormat thin =
-                Objects.requireNonNull(state.datastores().get(datastore)).formatFor(DiskFormat.QCOW2);
+                Objects.requireNonNull(state.datastores().get(datastore)).formatFor(sharing.format(DiskFormat.QCOW2));
         if (fields.has("copyOf")) {
             Volume source = Directory.volumeIn(state, "copyOf", fields.text("copyOf"));
             return VolumeWorks.volume(id, datastore, name, image, thin, fields.number("sizeBytes", source.sizeBytes()))
@@ -212,8 +214,11 @@ public final class VolumeRoutes {
         }
         // What an image holds is seen when it has come.
         DiskFormat usual = image ? DiskFormat.RAW : thin;
-        DiskFormat format = fields.has("format") ? fields.constant("format", DiskFormat.values()) : usual;
-        return VolumeWorks.volume(id, datastore, name, image, format, fields.number("sizeBytes"));
+        DiskFormat[] offered = sharing == Sharing.NONE
+                ? new DiskFormat[] {DiskFormat.RAW, DiskFormat.QCOW2}
+                : new DiskFormat[] {DiskFormat.RAW};
+        DiskFormat format = fields.has("format") ? fields.constant("format", offered) : usual;
+        return VolumeWorks.volume(id, datastore, name, image, sharing.format(format), fields.number("sizeBytes"));
     }
 
     /** The volume to which a disk moves. */
@@ -257,7 +262,8 @@ public final class VolumeRoutes {
         }
         String checksum = new Checksum("checksum", fields.text("checksum", sha256)).digits();
         try (WebFile file = WebFile.open(url)) {
-            return VolumeWorks.volume(id, datastore, name, image, DiskFormat.RAW, file.size())
+            return VolumeWorks.volume(
+                            id, datastore, name, image, Sharing.asked(fields).format(DiskFormat.RAW), file.size())
                     .madeOf(new Volume.Source.Download(url, checksum));
         }
     }

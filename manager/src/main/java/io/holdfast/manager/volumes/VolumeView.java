@@ -10,6 +10,7 @@ import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.VolumeAliases;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.view.References;
+import io.holdfast.manager.view.Sharing;
 import io.holdfast.manager.view.VmView;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +29,8 @@ public final class VolumeView {
                 .datastore(References.datastore(state, volume.datastore()))
                 .file(volume.file())
                 .image(volume.image())
-                .format(Texts.code(volume.format()))
+                .format(Sharing.formatCode(volume.format()))
+                .sharing(Texts.code(Sharing.of(volume.format())))
                 .sizeBytes(volume.sizeBytes())
                 .stage(Texts.code(volume.stage()))
                 .sha256(volume.sha256().isEmpty() ? null : volume.sha256())

@@ -25,6 +25,7 @@ import io.holdfast.protocol.agent.DeleteVolume;
 import io.holdfast.protocol.agent.MakeSeed;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ public final class VolumeWorks {
     public static final String SEED = "seed";
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWorks.class);
+
+    /** A host zeroes all of a shared volume on a SAN, at least so fast. */
+    private static final long ZEROED_BYTES_PER_SECOND = 16 << 20;
 
     private final Writes writes;
     private final HostCalls hosts;
@@ -138,6 +142,7 @@ public final class VolumeWorks {
                                     .setFile(volume.file())
                                     .putAllContents(seed));
             CommandResult made = work(loop, volume, command);
+            Reception.requireSharing(volume.name(), volume.format(), made.getDiskContent());
             return new Request.FinishVolume(
                     volume.id(), volume.format(), made.getDiskContent().getSizeBytes(), "");
         } catch (ProblemException failed) {
@@ -198,8 +203,12 @@ public final class VolumeWorks {
     private CommandResult work(ClusterLoop loop, Volume volume, Command.Builder command) {
         State state = loop.state();
         Datastore datastore = VolumeRoutes.datastore(state, volume);
+        long zeroed = command.hasCreateVolume() && volume.format().shared()
+                ? datastore.reservedFor(volume.format(), volume.sizeBytes())
+                : 0;
+        Duration limit = hosts.limitFor(datastore).plusSeconds(zeroed / ZEROED_BYTES_PER_SECOND);
         HostCalls.Work work = HostCalls.reaching(state, datastore) instanceof Host host
-                ? new LongCall(hosts, loop::state, host, command, List.of(datastore)).await(hosts.limitFor(datastore))
+                ? new LongCall(hosts, loop::state, host, command, List.of(datastore)).await(limit)
                 : new HostCalls.Work.NoHost();
         return switch (work) {
             case HostCalls.Work.Done done -> done.result();

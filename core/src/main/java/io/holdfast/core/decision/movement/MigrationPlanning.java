@@ -273,7 +273,7 @@ public final class MigrationPlanning {
                 && (cannotLeaveLive(turn, move) || whyTied(turn, move, targets) != null);
     }
 
-    /** It holds up work on its host, because no other host's CPU can take its guest. */
+    /** It holds up work on its host, because no other host can take its guest live. */
     private static @Nullable Waiting whyTied(StepDraft turn, Move move, LiveTargets targets) {
         return drains(move.why())
                         && turn.vms().get(move.vm()) instanceof Vm vm

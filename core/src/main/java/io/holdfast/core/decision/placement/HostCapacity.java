@@ -192,6 +192,7 @@ public final class HostCapacity {
                 && turn.snapshots().values().stream()
                         .anyMatch(snapshot -> snapshot.vm().equals(vm.id()) && snapshot.inRun());
         boolean memory = !work && turn.stored().suspended().containsKey(vm.id());
+        boolean shares = vm.sharesDisks();
         boolean links = vm.disconnected();
         if (formats || hardware || work || links) {
             for (HostHealth health : turn.health.values()) {
@@ -202,6 +203,7 @@ public final class HostCapacity {
                                 || (devices && !hello.knowsGuestDevices())
                                 || (firmware && !hello.knowsFirmwareVolumes())
                                 || (memory && !hello.knowsMemory())
+                                || (shares && !hello.knowsSharedDisks())
                                 || (links && !hello.knowsLinksAndShares())
                                 || (work && !hello.knowsDiskWork()))) {
                     result.add(health.host());

@@ -30,6 +30,9 @@ public final class LiveTargets {
     /** What a guest asks of a target. Guests that are alike are judged once. */
     private record Demand(HostId source, @Nullable GuestCpu cpu) {}
 
+    /** Nothing bounds the pause at the hand-over, and the guest's reservations would stay behind. */
+    private static final Waiting SHARED_DISK = new Waiting(Waiting.Reason.SHARED_DISK, List.of());
+
     private final StepDraft turn;
     private final Map<Demand, List<HostId>> judged = new HashMap<>();
     private @Nullable Map<HostCpu, List<HostId>> hostsByCpu;
@@ -46,6 +49,9 @@ public final class LiveTargets {
         Demand demand = demand(vm);
         if (demand == null || demand.source().equals(target)) {
             return null; // Its QEMU may have been replaced under the guest.
+        }
+        if (vm.sharesDisks()) {
+            return SHARED_DISK;
         }
         if (MachineVersions.lacks(turn.health(target), vm.hardware())
                 || HostCapacity.ignoresShares(turn, vm, target)
@@ -79,6 +85,9 @@ public final class LiveTargets {
         if (demand == null) {
             return new ArrayList<>();
         }
+        if (vm.sharesDisks()) {
+            return new ArrayList<>(turn.hosts().minus(demand.source()).keySet());
+        }
         List<HostId> result = HostCapacity.lackMachine(turn, vm);
         result.addAll(HostCapacity.copies(turn).barred(vm));
         result.addAll(judged.computeIfAbsent(demand, this::barredByCpu));
@@ -99,11 +108,14 @@ public final class LiveTargets {
     }
 
     /**
-     * Why this guest's CPU lets it leave its host only by a restart; null: it does not. A host that fits counts also
-     * while it is silent or full, so that no passing trouble ends a guest.
+     * Why this guest's CPU or a shared disk lets it leave its host only by a restart; null: it does not. A host that
+     * fits counts also while it is silent or full, so that no passing trouble ends a guest.
      */
     public @Nullable Waiting whyTied(Vm vm) {
         Demand demand = demand(vm);
+        if (demand != null && vm.sharesDisks()) {
+            return SHARED_DISK;
+        }
         if (demand == null || ClusterCpus.of(turn, demand.source()) == null) {
             return null;
         }

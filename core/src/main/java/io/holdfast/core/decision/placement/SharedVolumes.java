@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Volumes with two owners. New ones are refused, but a database of an older version may hold them: people are told, and
- * of two such VMs only one is started at a time.
+ * Volumes with two owners that are no shared disks. New ones are refused, but a database of an older version may hold
+ * them: people are told, and of two such VMs only one is started at a time.
  */
 public final class SharedVolumes {
     private record Owner(Vm vm, Disk disk) {}
@@ -35,7 +35,9 @@ public final class SharedVolumes {
                     Owner first = identity == null ? null : writers.get(identity);
                     if (identity != null && first == null && !readOnly) {
                         writers.put(identity, new Owner(vm, disk));
-                    } else if (first != null && !first.vm().id().equals(vm.id())) {
+                    } else if (first != null
+                            && !first.vm().id().equals(vm.id())
+                            && !first.disk().sharedLike(disk)) {
                         shared.putIfAbsent(vm.id(), about(turn, vm, first.vm(), disk));
                         shared.putIfAbsent(first.vm().id(), about(turn, first.vm(), vm, first.disk()));
                     }
@@ -81,11 +83,14 @@ public final class SharedVolumes {
         return datastore == null ? null : VolumeIdentity.of(datastore.location(), disk.volume());
     }
 
-    /** Whether a VM has this disk too, and one of them writes to it. */
+    /** Whether a VM has this disk too, and one of them writes to it, unless both have declared that. */
     public static boolean has(StepDraft turn, Vm vm, Disk disk) {
         VolumeIdentity identity = identity(turn, disk);
         for (Disk its : vm.disks()) {
-            if (!(its.readOnly() && disk.readOnly()) && identity != null && identity.equals(identity(turn, its))) {
+            if (!(its.readOnly() && disk.readOnly())
+                    && !its.sharedLike(disk)
+                    && identity != null
+                    && identity.equals(identity(turn, its))) {
                 return true;
             }
         }

@@ -66,7 +66,9 @@ public final class CpuModelCheck {
                 .filter(vm -> !vm.onStandby())
                 .sorted(Comparator.comparing(Vm::name))
                 .toList();
-        List<Vm> moving = vms.stream().filter(vm -> vm.ha().liveMigration()).toList();
+        List<Vm> moving = vms.stream()
+                .filter(vm -> vm.ha().liveMigration() && !vm.sharesDisks())
+                .toList();
         Map<String, Boolean> portable = new HashMap<>();
         return new CpuSurvey(
                 vendors,

@@ -45,6 +45,7 @@ public final class ReadinessCheck {
         Occupancy occupancy = Occupancy.of(turn);
         FailurePlans plans = new FailurePlans(occupancy);
         List<Check> checks = new ArrayList<>(ClusterChecks.of(turn, facts));
+        SharedDiskCheck.of(turn).ifPresent(checks::add);
         Map<HostId, FailureAhead> failures = new TreeMap<>();
         for (Host host : turn.hosts().values()) {
             FailureAhead failure = new FailureAhead(turn, facts, host, plans);

@@ -86,6 +86,7 @@ public final class Gate {
     public static boolean endsWithItsLease(StepDraft turn, Placement run) {
         return !turn.placement(run.vm()).servingHost().equals(run.host())
                 || DiskWork.underWay(turn, run.vm())
+                || turn.vm(run.vm()).sharesDisks()
                 || !Grants.parks(turn, run.host())
                 || turn.vm(run.vm()).writableDatastores().stream()
                         .anyMatch(datastore -> Grants.graceMillis(turn, run.host(), datastore) > 0);

@@ -127,6 +127,13 @@ public final class ParkedRuns {
         if (killed || leaves(turn, here.vm()) || GuestFences.doomed(turn, here.vm())) {
             return Phrase.PARKED_TO_END.asArgument();
         }
+        if (turn.vm(here.vm()).sharesDisks()) {
+            // No keeper parks it. If one has, its partners may have evicted it, and its open writes must never land.
+            if (reports) {
+                turn.stop(here, true, 0);
+            }
+            return Phrase.PARKED_TO_END.asArgument();
+        }
         if (turn.placement(here.vm()).migrating()) {
             giveUpMove(turn, here);
             return Phrase.PARKED_TO_END.asArgument();

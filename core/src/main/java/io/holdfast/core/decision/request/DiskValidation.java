@@ -152,6 +152,9 @@ final class DiskValidation {
             if (identity.volume().startsWith(VolumeIdentity.OWN_FILES)) {
                 return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VOLUME_RESERVED, disk.volume());
             }
+            if (SharedDiskGuard.declaration(turn, disk, datastore) instanceof Rejected wrong) {
+                return wrong;
+            }
             Rejected unusable = awaitedByReplica(turn, vm, disk)
                     ? null
                     : VolumeRequests.usable(turn, identity, disk.readOnly(), !runs);
@@ -181,12 +184,24 @@ final class DiskValidation {
         return null;
     }
 
-    /** A writable volume has one owner: two VMs on one volume would be two writers by configuration. */
+    /**
+     * A writable volume has one owner, unless it is shared: two VMs on one volume would be two writers by
+     * configuration.
+     */
     static @Nullable Rejected owners(StepDraft turn, Vm vm) {
         for (Disk disk : vm.disks()) {
             Vm other = sharing(turn, vm, disk);
             if (other != null) {
-                return taken(turn, disk, other);
+                boolean declared =
+                        disk.shared() || other.disks().stream().anyMatch(its -> its.shared() && its.sameVolume(disk));
+                return declared
+                        ? reject(
+                                Rejected.Code.CONFLICT,
+                                "disks",
+                                Refusal.REJECT_SHARING_DIFFERS,
+                                disk.volume(),
+                                other.name())
+                        : taken(turn, disk, other);
             }
         }
         return null;

@@ -50,6 +50,9 @@ public final class Requests {
         if (DrillCopies.refusal(turn, request) instanceof Rejected copy) {
             return copy;
         }
+        if (SharedDiskGuard.before(turn, request) instanceof Rejected shared) {
+            return shared;
+        }
         if (request instanceof Request.Site) {
             return apply(turn, actor, request); // The timeline gets only what it has changed.
         }
@@ -63,6 +66,7 @@ public final class Requests {
         Rejected rejected = apply(turn, actor, request);
         rejected = rejected != null ? rejected : MemoryHolds.broken(former, turn.stored(), request);
         rejected = rejected != null ? rejected : ReplicaGuard.after(turn, former, request);
+        rejected = rejected != null ? rejected : SharedDiskGuard.after(turn, former, request);
         if (rejected == null) {
             RequestText text = before != null ? before : RequestText.of(turn, request);
             String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);

@@ -134,7 +134,7 @@ final class VmRequests {
             return no;
         }
         for (Rule rule : turn.rules().values()) {
-            if (rule.vms().contains(id)) {
+            if (rule.vms().contains(id) && !SharedDiskRules.follows(turn, rule, id)) {
                 return reject(
                         Rejected.Code.CONFLICT,
                         "vm",

@@ -71,7 +71,7 @@ final class VolumeRequests {
             }
         }
         // A disk grows as its guest writes; what is sent takes its place at once.
-        long taken = volume.image() ? volume.sizeBytes() : datastore.reservedFor(volume.sizeBytes());
+        long taken = volume.image() ? volume.sizeBytes() : datastore.reservedFor(volume.format(), volume.sizeBytes());
         if (DatastoreSpace.refuses(turn, volume.datastore(), taken)) {
             return full(turn, volume);
         }

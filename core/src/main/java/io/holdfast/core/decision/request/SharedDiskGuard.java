@@ -1,0 +1,153 @@
+package io.holdfast.core.decision.request;
+
+import static io.holdfast.core.Rejected.reject;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.StoredState;
+import io.holdfast.core.decision.placement.Strangers;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.GuestDevices;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.sites.SiteRequest;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeId;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What requests may do to shared disks, and to their members: the VMs that have one (safety argument, section 1). A
+ * member is never paused, and nothing holds its partners still for a copy.
+ */
+public final class SharedDiskGuard {
+    private SharedDiskGuard() {}
+
+    /** The answer to whatever would copy or save this VM; null: it has no shared disk. */
+    public static @Nullable Rejected copy(@Nullable Vm vm) {
+        return vm != null && vm.sharesDisks()
+                ? reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_SHARED_COPY, vm.name())
+                : null;
+    }
+
+    /** Why this request must not even be tried; null: it may. */
+    static @Nullable Rejected before(StepDraft turn, Request request) {
+        Map<VmId, Vm> members = turn.stored().sharing();
+        return switch (request) {
+            case Request.AddSnapshot add -> copy(members.get(add.vm()));
+            case Request.PutSnapshotPlan put -> copy(members.get(put.plan().vm()));
+            // An old database may still list one.
+            case Request.RevertToSnapshot revert
+            when turn.snapshots().get(revert.snapshot()) instanceof Snapshot to -> copy(members.get(to.vm()));
+            case Request.Site(SiteRequest.Join join) -> copy(members.get(join.vm()));
+            case Request.AddVolume add -> made(members, add.volume());
+            case Request.ResizeVolume resize
+            when shared(turn, resize.volume()) instanceof Volume volume -> fixed(volume.name());
+            case Request.DeleteVolume delete
+            when shared(turn, delete.volume()) instanceof Volume volume
+                    && UnknownRuns.any(turn, Strangers.runs(turn).keySet()) instanceof String unknown ->
+                reject(Rejected.Code.NOT_NOW, "volume", Refusal.REJECT_SHARED_UNKNOWN_RUN, volume.name(), unknown);
+            default -> null;
+        };
+    }
+
+    private static @Nullable Volume shared(StepDraft turn, VolumeId id) {
+        return turn.volumes().get(id) instanceof Volume volume
+                        && volume.format().shared()
+                        && volume.stage() == Volume.Stage.READY
+                ? volume
+                : null;
+    }
+
+    private static @Nullable Rejected made(Map<VmId, Vm> members, Volume volume) {
+        Volume.Source.Copy moved = switch (volume.source()) {
+            case Volume.Source.Mirror mirror -> mirror.copy();
+            case Volume.Source.Replacement move -> move.copy();
+            case null, default -> null;
+        };
+        if (moved != null && moved.format().shared()) {
+            return fixed(moved.volume());
+        }
+        if (volume.source() instanceof Volume.Source.Mirror mirror && members.get(mirror.vm()) instanceof Vm vm) {
+            return reject(Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_SHARED_PAUSE, vm.name());
+        }
+        if (volume.format() == DiskFormat.SHARED_LUN) {
+            return invalid(Refusal.REJECT_SHARING_LUN);
+        }
+        return volume.format().shared() && (volume.image() || volume.overlay() || moved != null)
+                ? invalid(Refusal.REJECT_SHARING_UNFIT, volume.name())
+                : null;
+    }
+
+    /** Why a disk can't have the sharing that it declares; null: it can. */
+    static @Nullable Rejected declaration(StepDraft turn, Disk disk, Datastore datastore) {
+        if (disk.shared() && (disk.readOnly() || disk.firmware())) {
+            return invalid(Refusal.REJECT_SHARING_UNFIT, disk.volume());
+        }
+        if (disk.format() == DiskFormat.SHARED_LUN && !(datastore.location() instanceof Datastore.Location.Iscsi)) {
+            return invalid(Refusal.REJECT_SHARING_LUN);
+        }
+        for (Volume volume : turn.volumes().values()) {
+            if (volume.format().shared() != disk.shared() && volume.is(disk)) {
+                return invalid(
+                        disk.shared() ? Refusal.REJECT_SHARING_PRIVATE : Refusal.REJECT_SHARING_UNDECLARED,
+                        volume.name());
+            }
+        }
+        return null;
+    }
+
+    /** Judges the members after a request, whatever its kind, and lets the rules follow. */
+    static @Nullable Rejected after(StepDraft turn, StoredState before, Request request) {
+        if (before.sharing().equals(turn.stored().sharing())) {
+            return null;
+        }
+        boolean found = request instanceof Request.AdoptRuns || request instanceof Request.ImportVm;
+        for (VmId id : found
+                ? Set.<VmId>of()
+                : before.sharing().plusAll(turn.stored().sharing()).keySet()) {
+            if (turn.vms().get(id) instanceof Vm vm
+                    && unfit(turn, vm, before.sharing().containsKey(id)) instanceof Rejected unfit) {
+                return unfit;
+            }
+        }
+        return SharedDiskRules.follow(turn, before, found);
+    }
+
+    private static @Nullable Rejected unfit(StepDraft turn, Vm vm, boolean wasMember) {
+        if (Stream.of(vm, vm.atNextStart())
+                        .anyMatch(each -> each.hardware().devices().diskBus() == GuestDevices.DiskBus.VIRTIO_BLK)
+                && vm.disks().stream().anyMatch(disk -> disk.format() == DiskFormat.SHARED_LUN)) {
+            return invalid(Refusal.REJECT_SHARING_BUS, vm.name());
+        }
+        if (wasMember == vm.sharesDisks()) {
+            return null;
+        }
+        if (!wasMember
+                && (vm.replica() != null
+                        || turn.stored().snapshotPlans().containsKey(vm.id())
+                        || turn.snapshots().values().stream()
+                                .anyMatch(snapshot -> snapshot.vm().equals(vm.id())))) {
+            return reject(Rejected.Code.CONFLICT, "disks", Refusal.REJECT_SHARING_COPIES, vm.name());
+        }
+        // Whether a run may be parked or paused is settled at its start.
+        return turn.live(vm.id()) == null
+                ? null
+                : reject(Rejected.Code.NOT_NOW, "disks", Refusal.REJECT_SHARING_RUNS, vm.name());
+    }
+
+    private static Rejected fixed(String volume) {
+        return reject(Rejected.Code.CONFLICT, "volume", Refusal.REJECT_SHARED_FIXED, volume);
+    }
+
+    private static Rejected invalid(Refusal why, String... arguments) {
+        return reject(Rejected.Code.INVALID, "sharing", why, arguments);
+    }
+}

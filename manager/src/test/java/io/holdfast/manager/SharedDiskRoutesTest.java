@@ -1,0 +1,82 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Shared disks over REST, down to the database. */
+class SharedDiskRoutesTest extends InventoryRig {
+    private static final String DATA = "{'datastore': 'shared', 'volume': 'data', 'sharing': 'multi-writer'}";
+
+    private static String volume(String name, String more) {
+        return "{'datastore': 'shared', 'name': '" + name + "', 'sizeBytes': 1048576, " + more + "}";
+    }
+
+    private void post(String code, String path, String body) {
+        refused(code, root, "POST", path, body);
+    }
+
+    private void makePair() {
+        JsonNode made = done(root, "POST", "/volumes", volume("data", "'sharing': 'multi-writer'"));
+        assertThat(made.path("format").asText()).isEqualTo("raw");
+        assertThat(made.path("sharing").asText()).isEqualTo("multi-writer");
+        for (String name : List.of("db1", "db2")) {
+            done(root, "POST", "/vms", vm("'name': '" + name + "'"));
+            done(root, "POST", "/vms/" + name + "/disks", DATA);
+        }
+    }
+
+    @Test
+    void volumeOutlivesAllButItsLastMember() {
+        makePair();
+        JsonNode disk = cluster.vm("db1").at("/disks/1");
+        assertThat(disk.path("sharing").asText()).isEqualTo("multi-writer");
+        assertThat(disk.path("sharedWith").findValuesAsText("name")).containsExactly("db2");
+
+        done(
+                root,
+                "DELETE",
+                "/clusters/default/rules/"
+                        + each(root, "/clusters/default/rules", "name").getFirst(),
+                "");
+        await().untilAsserted(() ->
+                assertThat(root.get("/readiness").body().toString()).contains("shared-disk-together"));
+
+        done(root, "DELETE", "/vms/db1?disks=true", "");
+        assertThat(each(root, "/volumes", "name")).contains("data").doesNotContain("db1-disk0");
+        done(root, "DELETE", "/vms/db2?disks=true", "");
+        assertThat(each(root, "/volumes", "name")).doesNotContain("data");
+    }
+
+    @Test
+    void whatCannotWorkIsRefusedAndLeavesNothing() {
+        makePair();
+        done(root, "POST", "/vms", vm("'name': 'web'"));
+        done(root, "PUT", "/vms/web/snapshot-plan", "{'everyMinutes': 1440, 'keep': 1}");
+        List<String> volumes = each(root, "/volumes", "name");
+
+        post("reject-sharing-undeclared", "/vms/web/disks", DATA.replace("multi-writer", "none"));
+        post("reject-sharing-lun", "/vms/web/disks", DATA.replace("multi-writer", "scsi-reservations"));
+        post("reject-sharing-private", "/vms/web/disks", DATA.replace("'data'", "'db1-disk0'"));
+        post("reject-sharing-unfit", "/vms/web/disks", DATA.replace("}", ", 'readOnly': true}"));
+        post("reject-sharing-copies", "/vms/web/disks", DATA);
+        post("reject-sharing-lun", "/volumes", volume("lun", "'sharing': 'scsi-reservations'"));
+        post("reject-sharing-unfit", "/volumes", volume("iso", "'sharing': 'multi-writer', 'image': true"));
+        post("field-value", "/volumes", volume("thin", "'sharing': 'multi-writer', 'format': 'qcow2'"));
+        post("field-value", "/volumes", volume("odd", "'format': 'shared'"));
+        post("disk-not-shareable", "/volumes", volume("older", "'sharing': 'multi-writer'"));
+        post("reject-shared-fixed", "/volumes/data/actions/resize", "{'sizeBytes': 2097152}");
+        post("reject-shared-fixed", "/volumes", "{'datastore': 'shared', 'replaces': {'vm': 'db1', 'disk': 'disk1'}}");
+        post("reject-shared-copy", "/vms/db1/snapshots", "{'name': 'before'}");
+        post("reject-shared-copy", "/vms/db1/actions/suspend", "{}");
+        post("reject-shared-copy", "/vms/db1/disk-exports", "{'client': 'tape'}");
+        post("reject-shared-copy", "/vms/db1/backups", "{}");
+        post("reject-shared-copy", "/vms", "{'name': 'db3', 'copyOf': 'db1'}");
+        post("reject-shared-copy", "/volumes", "{'datastore': 'shared', 'name': 'gold', 'templateOf': 'db1'}");
+        assertThat(root.get("/vms/db1/ova/content").code()).isEqualTo("reject-shared-copy");
+        assertThat(each(root, "/volumes", "name")).isEqualTo(volumes);
+    }
+}
