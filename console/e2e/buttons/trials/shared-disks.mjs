@@ -9,14 +9,14 @@ export async function sharedDisks({ person, manager }) {
   for (const vm of ["node1", "node2"]) await manager.addVm(vm);
 
   await person.open("/vms/node1");
-  await person.tab("vmPage.hardware");
+  await person.tab("vmTab.hardware");
   await person.button("sharedDisk.add").click();
   await person.fill({ "newVm.disk": 1 });
   await person.submit(plug);
   await manager.volumeIsReady("node1-disk1");
 
   await person.open("/vms/node2");
-  await person.tab("vmPage.hardware");
+  await person.tab("vmTab.hardware");
   await person.button("sharedDisk.add").click();
   await person.tick("sharedDisk.volume", person.dialog());
   await person.choose(person.field("sharedDisk.kind"), "node1-disk1 · files · 1 GiB");
