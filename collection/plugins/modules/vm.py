@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from ..module_utils import new_vm, vm_settings, volumes
 from ..module_utils.manager import Json, Missing, Refusal, path
 from ..module_utils.task import Task, given, run
@@ -232,6 +234,9 @@ def remove(task: Task, vm: Json) -> None:
     if runs and not task.options["allow_shutdown"]:
         raise Refusal(f"{vm['name']} is {vm['state']}. Stop it first, or set allow_shutdown.")
     for rule in task.manager.get(path("clusters", vm["cluster"]["id"], "rules"))["items"]:
+        # The manager keeps the rule of a shared disk itself.
+        if re.fullmatch("shared-[0-9a-f]{12}", rule["name"]):
+            continue
         members = rule.get("vms", []) + rule.get("dependsOn", []) + [rule.get("vm") or {}]
         # In check mode, an earlier task may be about to remove the rule.
         if not task.check_mode and any(member.get("id") == vm["id"] for member in members):

@@ -27,7 +27,7 @@ class AnsibleTest {
     }
 
     @Test
-    void twoVmsGetOneSharedDisk(@TempDir Path folder) throws Exception {
+    void aSharedDiskOutlivesItsFirstMember(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
             new Ansible(rig).playbook("""
                     - hosts: localhost
@@ -38,9 +38,11 @@ class AnsibleTest {
                         - holdfast.cluster.vm_disk: {vm: a, name: data, datastore: store, size_gib: 1, sharing: multi-writer}
                         - holdfast.cluster.vm:
                             {name: b, cpu_cores: 1, memory_mib: 128, disks: [{datastore: store, volume: data, sharing: multi-writer}]}
+                          register: second
+                          failed_when: second.vm.disks[0].sharedWith[0].name != 'a'
+                        - holdfast.cluster.vm: {name: a, state: absent, delete_disks: true}
                     """).succeeds();
-            assertThat(rig.get("/vms/a").at("/disks/1/sharedWith/0/name").asText())
-                    .isEqualTo("b");
+            assertThat(rig.names("/volumes?vm=b")).containsExactly("data");
         }
     }
 }

@@ -66,7 +66,11 @@ public final class VolumeCommands implements Runnable {
                 .sizeBytes(bytes)
                 .format(format)
                 .sharing(sharing.mode);
-        return session.done(session.api().post("/volumes", body.json()), "volume.created", name);
+        String answer = session.api().post("/volumes", body.json());
+        Api.Volume begun = Json.parse(answer, Api.Volume::new);
+        return begun.stage().equals("creating")
+                ? VolumeProgress.end(session, VolumeProgress.follow(session, begun.id(), name), name)
+                : session.done(answer, "volume.created", name);
     }
 
     @Command(

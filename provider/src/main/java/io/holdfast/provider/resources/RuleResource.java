@@ -202,7 +202,9 @@ record RuleResource(Connection manager) implements Resource {
                     .filter(id -> !id.equals(vm.id()))
                     .toList();
             boolean waits = rule.vm().id().equals(vm.id());
-            if (!waits && others.size() == members(rule).size()) {
+            // The manager keeps the rule of a shared disk itself.
+            boolean automatic = rule.name().matches("shared-[0-9a-f]{12}");
+            if (automatic || (!waits && others.size() == members(rule).size())) {
                 continue;
             }
             String path = rules + ApiClient.path(rule.name());
