@@ -58,6 +58,7 @@ class SanRoutesTest {
                             .toString())
                     .contains("needs up to 3000 ms");
             noDiskIsRaw(manager);
+            sharedVolumeIsZeroedBehindTheAnswer(manager);
             assertThat(refusalOfOldAgent(manager)).contains("too old for the thin SAN array");
 
             agents.lun = lun.setReservable(true).build();
@@ -110,6 +111,18 @@ class SanRoutesTest {
                         .contains(List.copyOf(state.hosts().values()).getLast().name()));
         watch.seen(state, store, new HostCalls.Work.Done(answer.build()));
         assertThat(watch.alarms()).isEmpty();
+    }
+
+    private static void sharedVolumeIsZeroedBehindTheAnswer(TestManager manager) {
+        String body = "{'datastore': 'array', 'name': 'quorum', 'sizeBytes': 1048576, 'sharing': 'multi-writer'}";
+        assertThat(InventoryRig.done(manager, "POST", "/volumes", body)
+                        .path("stage")
+                        .asText())
+                .isEqualTo("creating");
+        await().until(() ->
+                manager.get("/volumes/quorum").body().path("stage").asText().equals("ready"));
+        assertThat(manager.get("/volumes/quorum").body().path("sharing").asText())
+                .isEqualTo("multi-writer");
     }
 
     private static Datastore reserved(State state) {

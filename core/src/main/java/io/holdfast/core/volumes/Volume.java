@@ -130,6 +130,9 @@ public record Volume(
          */
         record Download(String url, String sha256) implements Source {}
 
+        /** An empty shared volume on a SAN: a host overwrites all that its extents have held. */
+        record Zeros() implements Source {}
+
         /**
          * A disk of a VM's backup.
          *

@@ -62,6 +62,7 @@ public final class VolumeMaker {
 
     private final Clusters clusters;
     private final HostSessions sessions;
+    private final HostCalls calls;
     private final Map<VolumeId, Work> works = new ConcurrentHashMap<>();
     private final Map<VolumeId, Words> warnings = new ConcurrentHashMap<>();
 
@@ -111,6 +112,7 @@ public final class VolumeMaker {
     public VolumeMaker(
             Clusters clusters,
             HostSessions sessions,
+            HostCalls calls,
             Restorer restorer,
             RemoteOverlays remotes,
             MirrorDriver mirrors,
@@ -123,6 +125,7 @@ public final class VolumeMaker {
         this.remotes = remotes;
         this.clusters = clusters;
         this.sessions = sessions;
+        this.calls = calls;
         workers.every("volumes", Duration.ofMillis(LOOK_MILLIS), this::look);
     }
 
@@ -257,6 +260,7 @@ public final class VolumeMaker {
                     restorer.restore(loop.state(), volume, restore, percent -> work.percent = percent);
                 case Volume.Source.Overlay overlay -> copiedBack(loop, volume, overlay, work);
                 case Volume.Source.RemoteOverlay remote -> copiedOver(loop, volume, remote, work);
+                case Volume.Source.Zeros _ -> zeroed(loop, volume);
                 case Volume.Source.Download download -> downloaded(loop.state(), volume, download, work);
             };
             store(loop, made);
@@ -272,6 +276,14 @@ public final class VolumeMaker {
             return ProblemException.of(ProblemText.INTERNAL);
         }
         return null;
+    }
+
+    private Request.FinishVolume zeroed(ClusterLoop loop, Volume volume) throws InterruptedException {
+        Command.Builder command = VolumeWorks.creation(datastore(loop.state(), volume.datastore()), volume);
+        try {return Reception.finished(volume, VolumeWorks.work(calls, loop, volume, command));} catch (ProblemException failed) {
+if (Thread.interrupted()) {throw new InterruptedException(failed.getMessage()); // A deleted volume is worth no alarm.
+}
+throw failed;}
     }
 
     private Request.FinishVolume copiedBack(ClusterLoop loop, Volume volume, Volume.Source.Overlay overlay, Work work)

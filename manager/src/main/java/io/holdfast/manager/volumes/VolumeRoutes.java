@@ -152,10 +152,14 @@ public final class VolumeRoutes {
         Volume plain = replaces != null
                 ? replacement(Writes.id(context), datastore, fields, replaces, state)
                 : volume(Writes.id(context), datastore, image, fields, state);
-        Volume titled = plain.withDisplayName(DisplayNames.read(fields, "", plain.name()));
+        boolean zeroed = !later
+                && plain.format().shared()
+                && datastore(state, plain).location() instanceof Datastore.Location.San;
+        Volume titled = (zeroed ? plain.madeOf(new Volume.Source.Zeros()) : plain)
+                .withDisplayName(DisplayNames.read(fields, "", plain.name()));
         Volume volume = replaces != null && !fields.has("name") ? Succession.unnamed(titled) : titled;
         fields.end();
-        if (later) {
+        if (later || zeroed) {
             works.requireRoom(state, List.of(volume));
             works.firmware().moveAhead(context, loop, volume);
             boolean added = works.firmware().addTemplate(context, loop, volume);

@@ -25,7 +25,6 @@ import io.holdfast.protocol.agent.DeleteVolume;
 import io.holdfast.protocol.agent.MakeSeed;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +45,6 @@ public final class VolumeWorks {
     public static final String SEED = "seed";
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWorks.class);
-
-    /** A host zeroes all of a shared volume on a SAN, at least so fast. */
-    private static final long ZEROED_BYTES_PER_SECOND = 16 << 20;
 
     private final Writes writes;
     private final HostCalls hosts;
@@ -130,18 +126,13 @@ public final class VolumeWorks {
         Datastore datastore = VolumeRoutes.datastore(state, volume);
         try {
             Command.Builder command = seed.isEmpty()
-                    ? Command.newBuilder()
-                            .setCreateVolume(CreateVolume.newBuilder()
-                                    .setDatastore(AgentCommands.datastore(datastore))
-                                    .setFile(volume.file())
-                                    .setSizeBytes(volume.sizeBytes())
-                                    .setFormat(AgentCommands.format(volume.format())))
+                    ? creation(datastore, volume)
                     : Command.newBuilder()
                             .setMakeSeed(MakeSeed.newBuilder()
                                     .setDatastore(AgentCommands.datastore(datastore))
                                     .setFile(volume.file())
                                     .putAllContents(seed));
-            CommandResult made = work(loop, volume, command);
+            CommandResult made = work(hosts, loop, volume, command);
             Reception.requireSharing(volume.name(), volume.format(), made.getDiskContent());
             return new Request.FinishVolume(
                     volume.id(), volume.format(), made.getDiskContent().getSizeBytes(), "");
@@ -193,22 +184,28 @@ public final class VolumeWorks {
                 DeleteVolume.Builder delete = DeleteVolume.newBuilder()
                         .setDatastore(AgentCommands.datastore(VolumeRoutes.datastore(state, volume)))
                         .setFile(volume.file());
-                CommandResult unused = work(loop, volume, Command.newBuilder().setDeleteVolume(delete));
+                CommandResult unused =
+                        work(hosts, loop, volume, Command.newBuilder().setDeleteVolume(delete));
             }
         } finally {
             removing.remove(volume.id());
         }
     }
 
-    private CommandResult work(ClusterLoop loop, Volume volume, Command.Builder command) {
+    static Command.Builder creation(Datastore datastore, Volume volume) {
+        return Command.newBuilder()
+                .setCreateVolume(CreateVolume.newBuilder()
+                        .setDatastore(AgentCommands.datastore(datastore))
+                        .setFile(volume.file())
+                        .setSizeBytes(volume.sizeBytes())
+                        .setFormat(AgentCommands.format(volume.format())));
+    }
+
+    static CommandResult work(HostCalls hosts, ClusterLoop loop, Volume volume, Command.Builder command) {
         State state = loop.state();
         Datastore datastore = VolumeRoutes.datastore(state, volume);
-        long zeroed = command.hasCreateVolume() && volume.format().shared()
-                ? datastore.reservedFor(volume.format(), volume.sizeBytes())
-                : 0;
-        Duration limit = hosts.limitFor(datastore).plusSeconds(zeroed / ZEROED_BYTES_PER_SECOND);
         HostCalls.Work work = HostCalls.reaching(state, datastore) instanceof Host host
-                ? new LongCall(hosts, loop::state, host, command, List.of(datastore)).await(limit)
+                ? new LongCall(hosts, loop::state, host, command, List.of(datastore)).await(hosts.limitFor(datastore))
                 : new HostCalls.Work.NoHost();
         return switch (work) {
             case HostCalls.Work.Done done -> done.result();

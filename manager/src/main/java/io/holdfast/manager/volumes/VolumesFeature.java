@@ -18,6 +18,7 @@ public record VolumesFeature(
         VolumeMaker maker = new VolumeMaker(
                 clusters,
                 frame.sessions(),
+                calls,
                 backups,
                 remotes,
                 new MirrorDriver(calls, workers),
