@@ -14,6 +14,12 @@
 
 #define MAX_GENERATION 3
 
+/* shared.pml sets these two. */
+#ifndef MORE_STEPS
+#define MORE_STEPS
+#define leaderWakes (1)
+#endif
+
 #define LOSS 2
 #define KILL 1
 #define WATCHDOG 1
@@ -222,7 +228,7 @@ init {
   :: d_step { !replaced && guest == PARKED && lease == HELD && placedGeneration < generation ->
        placedGeneration = generation;
        if :: reportCountsAsGranted -> countAsGranted() :: else fi }
-  :: d_step { !replaced && guest == PARKED && mayOrderWake -> wake = generation }
+  :: d_step { !replaced && guest == PARKED && leaderWakes && mayOrderWake -> wake = generation }
   :: d_step { keeperRuns && guest == PARKED && wakeArrives && mayWake -> guest = RUNNING }
 
   /* The observer, the proof, and a change of leader. An observation outlives the change, but its instant does not. */
@@ -230,6 +236,8 @@ init {
   :: d_step { !replaced && seenExpired >= placedGeneration && grantsOver ->
        replaced = 1; seenExpired = 0; unchanged = 0; countAsGranted() }
   :: d_step { !replaced -> sinceGrant = sinceGrantAtTakeOver; readAfterGrants = 0 }
+
+  MORE_STEPS
 
   /* Faults. */
   :: d_step { power -> hung = 1 - hung }

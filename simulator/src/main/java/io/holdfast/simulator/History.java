@@ -81,7 +81,9 @@ public final class History {
         LeaseProfile drawn = PROFILES.get(dice.below(PROFILES.size()));
         LeaseProfile profile = options.profile() == null ? drawn : options.profile();
         Settings roomy = Settings.of(options.hosts(), options.vms(), profile);
-        inventory = Inventory.random(dice.split(), roomy, profile);
+        Dice ofInventory = dice.split();
+        StoredState unshared = Inventory.random(ofInventory, roomy, profile);
+        inventory = options.sharedDisks() ? Inventory.withSharedDisk(ofInventory, unshared) : unshared;
         Schedule random =
                 Schedule.random(dice.split(), options.faults(), options.hosts(), options.vms(), roomy.datastores());
         schedule = given == null ? random : given;

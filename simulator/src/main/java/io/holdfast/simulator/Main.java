@@ -30,6 +30,7 @@ public final class Main {
               --hosts H       hosts, 2 to 250 (default 3)
               --vms V         virtual machines, 1 to 8192 (default 5)
               --faults NAMES  only these kinds of fault; "list" prints them
+              --shared-disks  the first two VMs share a disk
               --threads T     so many histories or scenarios at a time (default: one for each processor); changes nothing but the speed
               --json          print the summary as JSON
               --trace         print the story of each history
@@ -50,6 +51,7 @@ public final class Main {
     private boolean explore;
     private boolean curve;
     private boolean aimed;
+    private boolean sharedDisks;
     private Explorer.Budget budget = Explorer.Budget.SMALL;
     private List<FaultKind> faults = Options.DEFAULT.faults();
     private boolean json;
@@ -94,6 +96,7 @@ public final class Main {
                 case "--json" -> json = true;
                 case "--trace" -> trace = true;
                 case "--explore" -> explore = true;
+                case "--shared-disks" -> sharedDisks = true;
                 case "--curve" -> curve = true;
                 case "--help", "-h" -> {
                     out.print(USAGE);
@@ -174,7 +177,7 @@ public final class Main {
     }
 
     private int histories(PrintStream print, PrintStream err) {
-        Options options = new Options(hosts, vms, faults);
+        Options options = new Options(hosts, vms, faults, null, sharedDisks);
         Summary summary = new Summary();
         Progress progress = new Progress(err, from, seeds);
         Thread atExit = progress.atExit();
@@ -212,7 +215,8 @@ public final class Main {
         print.println("VIOLATION of " + violation.invariant() + " with seed " + seed + ": " + violation.getMessage());
         print.println("fewest faults that still break it: " + shrunk.faults());
         print.println("repeat: ./holdfast simulate --seeds 1 --from " + seed + " --hosts " + options.hosts() + " --vms "
-                + options.vms() + " --trace --schedule '" + shrunk + "'");
+                + options.vms() + (options.sharedDisks() ? " --shared-disks" : "") + " --trace --schedule '" + shrunk
+                + "'");
         History.Outcome again = History.run(seed, options, ProductRules.REAL, shrunk, true);
         List<String> lines = again.trace().lines().toList();
         print.println("the last of its story:");

@@ -10,14 +10,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param faults kinds to draw from
  * @param profile times of the leases; null: drawn from the seed
+ * @param sharedDisks some VMs share a disk
  */
 public record Options(
         int hosts,
         int vms,
         List<FaultKind> faults,
-        @Nullable LeaseProfile profile) {
+        @Nullable LeaseProfile profile,
+        boolean sharedDisks) {
     public Options {
         faults = List.copyOf(faults);
+    }
+
+    /** Without shared disks. */
+    public Options(int hosts, int vms, List<FaultKind> faults, @Nullable LeaseProfile profile) {
+        this(hosts, vms, faults, profile, false);
     }
 
     /** With times drawn from the seed. */

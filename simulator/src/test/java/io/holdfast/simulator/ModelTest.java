@@ -27,6 +27,7 @@ class ModelTest {
     private static final String PLACEMENT = "holdfast.pml";
     private static final String LEGS = "legs.pml";
     private static final String SITES = "sites.pml";
+    private static final String SHARED = "shared.pml";
     private static final List<String> SMALL = List.of("-DFAULTS=1", "-DMAX_RUN=3");
     private static final String NO_SELF_FENCE = "SABOTAGE_NO_SELF_FENCE";
 
@@ -50,6 +51,7 @@ class ModelTest {
                 new Variant(PLACEMENT, AS_IT_IS),
                 new Variant(PLACEMENT, NO_SELF_FENCE),
                 new Variant(LEGS, AS_IT_IS),
+                new Variant(SHARED, AS_IT_IS),
                 new Variant(SITES, AS_IT_IS)));
         all.addAll(goals());
         all.addAll(sabotages());
@@ -85,6 +87,13 @@ class ModelTest {
     }
 
     @Test
+    void sharedDiskHoldsInEveryReachableState() throws Exception {
+        Result result = result(new Variant(SHARED, AS_IT_IS));
+        assertThat(result.errors()).as(result.output()).isZero();
+        assertThat(result.states()).isGreaterThan(10_000);
+    }
+
+    @Test
     void noTwoSitesRunOneLineageInAnyReachableState() throws Exception {
         Result result = result(new Variant(SITES, AS_IT_IS));
         assertThat(result.errors()).as(result.output()).isZero();
@@ -114,7 +123,7 @@ class ModelTest {
 
     private static List<Variant> switches(String prefix) throws IOException {
         List<Variant> result = new ArrayList<>();
-        for (String model : List.of(PLACEMENT, LEGS, SITES)) {
+        for (String model : List.of(PLACEMENT, LEGS, SHARED, SITES)) {
             Files.readAllLines(path(model), StandardCharsets.UTF_8).stream()
                     .filter(line -> line.startsWith("#ifdef " + prefix))
                     .map(line -> line.substring("#ifdef ".length()))

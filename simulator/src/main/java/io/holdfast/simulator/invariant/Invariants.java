@@ -15,6 +15,8 @@ public final class Invariants {
                 new AcknowledgedIsKept(),
                 new BackWithinBound(),
                 new AlarmsEnd(),
+                new MembersNeverWake(),
+                new PartnersWriteOn(),
                 new NoFenceOnManagerSide(),
                 new RulesHold(),
                 new JournalFirst(),

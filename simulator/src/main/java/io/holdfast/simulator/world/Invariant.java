@@ -38,6 +38,9 @@ public interface Invariant {
     /** A parked run is about to go on. */
     default void woken(World world, SimProcess process, SimHost host) {}
 
+    /** A start has the storage refuse another client of its shared disk. */
+    default void takenOver(World world, SimProcess starting, SimProcess client) {}
+
     /** A write that the host's kernel had held reaches the storage. */
     default void writeLanded(World world, SimProcess process, SimHost host) {}
 

@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -25,9 +26,11 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.settings.ShutdownPolicy;
+import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the inventory of a simulated cluster. */
@@ -71,6 +74,37 @@ public final class Inventory {
         datastores.replaceAll(each -> ofRealKind(each, dice.percent(25), dice.percent(20) ? IN_FLIGHT_MILLIS : 0));
         // With the least patience, force comes before a lease is lost or has expired.
         return stored(dice.percent(20) ? cluster.withPatienceMillis(3000) : cluster, hosts, datastores, vms, rules);
+    }
+
+    /**
+     * The first two VMs get one more disk, which they share. Work on a host may restart them, since they never migrate.
+     */
+    public static StoredState withSharedDisk(Dice dice, StoredState stored) {
+        List<DatastoreId> stores = List.copyOf(stored.datastores().keySet());
+        Disk shared = new Disk(
+                "shared",
+                stores.get(dice.below(stores.size())),
+                String.valueOf(VolumeIdentity.LARGEST_LUN),
+                GIB,
+                false,
+                DiskFormat.SHARED);
+        List<Vm> members = stored.vms().values().stream()
+                .filter(vm -> vm.ownershipIndex() < 2)
+                .toList();
+        List<Change> changes = new ArrayList<>();
+        for (Vm vm : members) {
+            changes.add(new Change.PutVm(vm.but()
+                    .disks(Stream.concat(vm.disks().stream(), Stream.of(shared)).toList())
+                    .ha(vm.ha().withShutdown(vm.ha().shutdownGraceMillis(), true))
+                    .build()));
+        }
+        if (members.size() > 1) {
+            changes.add(new Change.PutRule(new Rule.Apart(
+                    new RuleId("apart"),
+                    dice.percent(70),
+                    members.stream().map(Vm::id).toList())));
+        }
+        return stored.apply(changes);
     }
 
     /** Default settings, iSCSI, a BMC for each host, and stopped VMs that are all alike. */

@@ -17,6 +17,7 @@ import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.protocol.site.Reliance;
 import io.holdfast.protocol.site.Standing;
@@ -80,6 +81,16 @@ public class ProductRules {
     /** Whether a lease keeper parks at all. */
     public boolean parks() {
         return true;
+    }
+
+    /** Whether a lease keeper parks a run that has a shared disk. */
+    public boolean parksMembers() {
+        return false;
+    }
+
+    /** Whether a start on Ceph blocklists this client of its shared image. */
+    public boolean takesOver(VmId starting, VmId client) {
+        return starting.equals(client);
     }
 
     public boolean mayPark(boolean writeUnderWay) {

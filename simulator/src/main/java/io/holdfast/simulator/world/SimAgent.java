@@ -250,6 +250,7 @@ public final class SimAgent extends Actor {
             storage.readMailbox(host.index, mail -> commands.mail(mail));
         }
         endLostRuns();
+        host.keeper.killStalledMembers();
         after(host.keeper.profile.renewMillis() * MILLI, this::cycle);
     }
 

@@ -299,6 +299,7 @@ public final class SimHost {
         SimProcess process = new SimProcess(vm, run);
         processes.put(vm.id(), process);
         world.say(id.value(), "starts " + vm.id() + " run " + run);
+        world.truth.takesOver(process);
         if (world.truth.canWrite(process, this)) {
             world.truth.writerBegins(process, this);
         }

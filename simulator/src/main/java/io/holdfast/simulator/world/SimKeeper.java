@@ -5,6 +5,7 @@ import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.PlaneState;
 import io.holdfast.core.health.SlotVm;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.settings.LeaseProfile;
@@ -21,6 +22,9 @@ public final class SimKeeper extends Actor {
     private static final long MILLI = 1_000_000;
     /** After this silence of the agent, the keeper itself names the ends of runs. As in the shipped keeper. */
     private static final long AGENT_AWAY = 10_000 * MILLI;
+
+    /** As in the shipped agent. */
+    private static final long MEMBER_STALL = 45_000 * MILLI;
 
     private static final SlotContent NOTHING_POSTED =
             new SlotContent(0, 0, PlaneState.UNKNOWN, PlaneState.UNKNOWN, 0, List.of());
@@ -358,6 +362,7 @@ public final class SimKeeper extends Actor {
 
     private boolean parkable(SimProcess process) {
         return process.running
+                && (!process.vm.sharesDisks() || world.rules.parksMembers())
                 && host.agent.grants.cameInThisBoot()
                 && !process.dying
                 && !process.stuck
@@ -371,6 +376,21 @@ public final class SimKeeper extends Actor {
             host.park(process);
         }
         evaluate();
+    }
+
+    /** For the agent: grants carry the lease, but QEMU would send its old writes when the path is back. */
+    void killStalledMembers() {
+        for (SimProcess process : host.processes.values()) {
+            if (process.vm.sharesDisks()
+                    && process.vm.disks().stream()
+                            .filter(Disk::shared)
+                            .map(disk -> world.storage(disk.datastore()))
+                            .anyMatch(storage -> !storage.unboundedWrites
+                                    && leases[storage.index].held(localNow())
+                                    && localNow() - leases[storage.index].lastStartNanos() >= MEMBER_STALL)) {
+                kill(process);
+            }
+        }
     }
 
     void killAll(SimStorage storage) {

@@ -56,6 +56,7 @@ public final class Troubles {
                 || !host.keeper.works()
                 || !host.agent.grants.cameInThisBoot()
                 || !process.running
+                || process.vm.sharesDisks()
                 || process.writable.stream().anyMatch(datastore -> world.storage(datastore).unboundedWrites);
     }
 

@@ -5,6 +5,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.Request;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.VmId;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,21 @@ public final class Truth {
         }
         writers.computeIfAbsent(process.vm.id(), vm -> new ArrayList<>()).add(new Writer(process, host, false));
         listeners.forEach(listener -> listener.vmUp(process, host));
+    }
+
+    /** The former run stays a writer here, so that the take-over hides no wrong proof. */
+    void takesOver(SimProcess starting) {
+        for (Disk disk : starting.vm.disks()) {
+            if (disk.shared() && world.storage(disk.datastore()).operationsWait) {
+                writers.values().stream()
+                        .flatMap(List::stream)
+                        .map(Writer::process)
+                        .filter(client -> client.vm.disks().stream().anyMatch(disk::sameVolume)
+                                && world.rules.takesOver(starting.vm.id(), client.vm.id()))
+                        .forEach(client ->
+                                invariants.forEach(invariant -> invariant.takenOver(world, starting, client)));
+            }
+        }
     }
 
     /** A process there reaches the storage of some disk that it may write. */
