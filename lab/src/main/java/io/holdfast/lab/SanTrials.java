@@ -23,6 +23,7 @@ final class SanTrials implements AutoCloseable {
             "san-move",
             "san-volumes",
             "san-upload",
+            "san-shared",
             "san-power-cut",
             "san-backup",
             "san-import");
@@ -216,7 +217,7 @@ final class SanTrials implements AutoCloseable {
             case "san-path", "san-reserved-path" -> onePath(guest, host, PATHS[trial % 2]);
             case "san-import" -> importAll(guest);
             case "san-no-path" -> noPath(guest, host);
-            case "san-thin", "san-move", "san-volumes", "san-upload", "san-backup" ->
+            case "san-thin", "san-move", "san-volumes", "san-upload", "san-shared", "san-backup" ->
                 new SanVolumeTrials(this, lab, hosts, terminal).run(name, guest, trial);
             default -> new StorageTrials.Result(guest.longestPause(() -> failOver(host, host::close)), "no writes");
         };

@@ -50,6 +50,7 @@ final class SanVolumeTrials {
                         api.vm(VM).disks().getFirst().datastore().name(),
                         script -> hosts.forEach(host -> host.run(script)));
             case "san-volumes" -> volumes(guest, trial);
+            case "san-shared" -> shared(trial);
             default -> backup(guest);
         };
     }
@@ -162,6 +163,45 @@ final class SanVolumeTrials {
                         && hosts.getFirst().run(volumesLike("d.")).isBlank(),
                 "no room comes back");
         return new StorageTrials.Result(millis, "move of the disk; deleted volumes gave their room");
+    }
+
+    /** Both members boot from a copy of the guest's disk, and count in it. */
+    private StorageTrials.Result shared(int trial) {
+        cluster.stop(VM);
+        long size = api.vm(VM).disks().getFirst().sizeBytes();
+        int before = downloaded(disk(), size);
+        long begun = System.nanoTime();
+        String id = made(
+                Map.of("datastore", "san1", "name", "shared" + trial, "copyOf", disk(), "sharing", "multi-writer"),
+                () -> {});
+        long millis = (System.nanoTime() - begun) / 1_000_000;
+        String file = api.get("/volumes/" + id).path("file").asText();
+        List<?> disks =
+                List.of(Map.of("datastore", "san1", "volume", file, "sizeBytes", size, "sharing", "multi-writer"));
+        Map<String, ?> plain = Map.of("machine", "pc", "drive", false);
+        List<String> members = List.of("member1", "member2");
+        for (String vm : members) {
+            api.post(
+                    "/vms",
+                    Map.of("name", vm, "cpuCores", 1, "memoryBytes", 64 * MIB, "disks", disks, "hardware", plain));
+            api.post("/vms/" + vm + "/actions/start", Map.of());
+        }
+        members.forEach(vm -> cluster.awaitState(vm, "running"));
+        for (SanHost host : hosts) {
+            bench.until(
+                    () -> host.run("virsh domstats --block").matches("(?s).*wr.reqs=[0-9]{2}.*"),
+                    "no member writes on " + host.name());
+        }
+        members.forEach(cluster::stop);
+        Path raw = folder.resolve("shared.raw");
+        api.content("GET", id, raw);
+        require(
+                raw.toFile().length() == size && CountingGuest.countIn(raw) > before,
+                "the download lacks the members' writes");
+        members.forEach(vm -> api.delete("/vms/" + vm));
+        api.delete("/volumes/" + id);
+        bench.start();
+        return new StorageTrials.Result(millis, "copy into a shared volume, which two hosts have written");
     }
 
     /** As a deleted volume of the same name and size leaves it. Every request to it fails. */

@@ -18,6 +18,7 @@ import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.SharedPath;
@@ -211,6 +212,29 @@ public record DirectoryDriver(Datastore datastore, NfsMounts mounts) implements 
         // See QemuUser.
         Xml keepOwner = element("seclabel").with("model", "dac").with("relabel", "no");
         return new DiskSource("file", source(disk, all).add(keepOwner));
+    }
+
+    @Override
+    public DiskContent sharedContent(String volume, String initiator) throws IOException, InterruptedException {
+        requireShareable();
+        return StorageDriver.super.sharedContent(volume, initiator);
+    }
+
+    @Override
+    public void join(Disk disk, String vmId) throws IOException {
+        requireShareable();
+    }
+
+    private void requireShareable() throws IOException {
+        requireShareable(Mount.of(location()).map(Mount::type).orElse(""));
+    }
+
+    /** QEMU may find no sector size on these file systems. It then reads and rewrites 4 KiB for a smaller write. */
+    static void requireShareable(String fileSystem) throws IOException {
+        if (fileSystem.matches("ceph|cifs|smb3|fuse.*")) {
+            throw new IOException("on a file system of type " + fileSystem
+                    + " one VM could undo the writes of another; put shared disks on NFS, iSCSI, a SAN or Ceph RBD");
+        }
     }
 
     @Override
