@@ -182,6 +182,15 @@ class SharedDiskTest {
                                         .setDisk(data)))
                         .getDiskContent())
                 .isEqualTo(Sharing.content(1 << 20));
+        host.run("qemu-img", "create", "-f", "qcow2", directory + "/files/packed", "1M");
+        assertThat(manager.ask(
+                                Command.newBuilder()
+                                        .setInspectDisk(InspectDisk.newBuilder()
+                                                .setDatastore(files)
+                                                .setDisk(data.setVolume("packed"))),
+                                SOON)
+                        .getMessage())
+                .contains("is a QCOW2");
         kill("a");
     }
 

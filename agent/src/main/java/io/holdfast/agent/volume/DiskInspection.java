@@ -14,9 +14,15 @@ import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.InspectDisk;
 import io.holdfast.protocol.lease.InitiatorName;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 
 /** Looks at a disk with QEMU's own tool, as QEMU would open it, and changes nothing. */
 public final class DiskInspection {
+    private static final byte[] QCOW_MARK = {'Q', 'F', 'I', (byte) 0xfb};
+
     private final String initiator;
     private final Drivers drivers;
 
@@ -42,7 +48,7 @@ public final class DiskInspection {
                             asked.getMeasure()
                                     ? measured(asked.getDatastore(), asked.getDisk())
                                     : Sharing.shared(asked.getDisk())
-                                            ? sharedContent(
+                                            ? toShare(
                                                     asked.getDatastore(),
                                                     asked.getDisk().getVolume())
                                             : content(
@@ -56,6 +62,20 @@ public final class DiskInspection {
             Thread.currentThread().interrupt();
             return Results.failed(command.getOperationId(), "the agent is being stopped");
         }
+    }
+
+    /** Guests would find no disk in a QCOW2 that is read as raw, and might format it. */
+    private DiskContent toShare(Datastore datastore, String volume) throws IOException, InterruptedException {
+        DiskContent content = sharedContent(datastore, volume);
+        if (Drivers.of(datastore).directory().orElse(null) instanceof Path folder) {
+            try (InputStream file = Files.newInputStream(folder.resolve(volume))) {
+                if (Arrays.equals(file.readNBytes(QCOW_MARK.length), QCOW_MARK)) {
+                    throw new IOException(
+                            "it is a QCOW2, and only a raw disk can be shared; copy it into a shared volume");
+                }
+            }
+        }
+        return content;
     }
 
     private DiskContent measured(Datastore datastore, Disk disk) throws IOException, InterruptedException {
