@@ -179,7 +179,8 @@ class SharedDiskTest {
         assertThat(done(Command.newBuilder()
                                 .setInspectDisk(InspectDisk.newBuilder()
                                         .setDatastore(files)
-                                        .setDisk(data)))
+                                        .setDisk(data)
+                                        .setBoots(true)))
                         .getDiskContent())
                 .isEqualTo(Sharing.content(1 << 20));
         host.run("qemu-img", "create", "-f", "qcow2", directory + "/files/packed", "1M");
@@ -225,6 +226,14 @@ class SharedDiskTest {
                 "e",
                 vm -> vm.getLayout().getSlotsList().stream()
                         .anyMatch(slot -> slot.getDevice().startsWith("san-1/")));
+        assertThat(done(Command.newBuilder()
+                                .setInspectDisk(InspectDisk.newBuilder()
+                                        .setDatastore(LUNS)
+                                        .setDisk(lun)
+                                        .setBoots(true)))
+                        .getDiskContent()
+                        .getBootRecord())
+                .isTrue();
         host.diskIsReadOnly(true);
         await("the guest counts on in its memory").atMost(SOON).until(() -> {
             String word = monitor("e", "xp /1wd 0x8000").strip();

@@ -50,7 +50,8 @@ public final class DiskInspection {
                                     : Sharing.shared(asked.getDisk())
                                             ? toShare(
                                                     asked.getDatastore(),
-                                                    asked.getDisk().getVolume())
+                                                    asked.getDisk().getVolume(),
+                                                    asked.getBoots())
                                             : content(
                                                     asked.getDatastore(),
                                                     asked.getDisk().getVolume(),
@@ -65,7 +66,8 @@ public final class DiskInspection {
     }
 
     /** Guests would find no disk in a QCOW2 that is read as raw, and might format it. */
-    private DiskContent toShare(Datastore datastore, String volume) throws IOException, InterruptedException {
+    private DiskContent toShare(Datastore datastore, String volume, boolean boots)
+            throws IOException, InterruptedException {
         DiskContent content = sharedContent(datastore, volume);
         if (Drivers.of(datastore).directory().orElse(null) instanceof Path folder) {
             try (InputStream file = Files.newInputStream(folder.resolve(volume))) {
@@ -75,7 +77,11 @@ public final class DiskInspection {
                 }
             }
         }
-        return content;
+        return content.toBuilder()
+                .setBootRecord(boots
+                        && DiskTools.bootRecord(
+                                image(datastore, volume, DiskFormat.DISK_SHARED), Drivers.of(datastore)))
+                .build();
     }
 
     private DiskContent measured(Datastore datastore, Disk disk) throws IOException, InterruptedException {
