@@ -72,6 +72,11 @@ class SharedDiskTest {
         manager.granting(true);
         host = new TestHost(directory.resolve("host"), manager.port());
         host.command("freezer");
+        // Not later: a new LUN fails one request of a passed-through guest, and this guest checks for no error.
+        host.run(
+                "sh",
+                "-c",
+                "truncate -s 1M /run/3; tgtadm --lld iscsi --mode logicalunit --op new --tid 1 --lun 3 -b /run/3");
         agent = new AgentProcess(directory.resolve("agent"), authority, "host-1", 7443, host.enter()).start();
         manager.awaitReport("linked", SOON, r -> r.getLeasesCount() == 2 && r.getInventoryComplete());
         for (Datastore store : List.of(LUNS, files)) {
@@ -247,10 +252,6 @@ class SharedDiskTest {
     @Order(4)
     void anAdoptedMemberIsKilledByAKeeperWithoutAgentWhileItsNeighbourIsParked() throws Exception {
         List<Long> member = host.qemu();
-        host.run(
-                "sh",
-                "-c",
-                "truncate -s 1M /run/3; tgtadm --lld iscsi --mode logicalunit --op new --tid 1 --lun 3 -b /run/3");
         done(boot("f", DiskBus.SATA, disk(LUNS, "3", DiskFormat.DISK_RAW)));
         refused(plug("f", disk(LUNS, "1", DiskFormat.DISK_SHARED_LUN)), "started without a shared disk");
         agent.kill();
