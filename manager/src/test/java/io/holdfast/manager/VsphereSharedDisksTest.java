@@ -118,10 +118,12 @@ class VsphereSharedDisksTest extends VsphereRig {
                 withLogin("'vms': [" + BOTH + ", {'vm': 'old shop'}], 'datastore': 'shared',"
                         + " 'fullCopy': true, 'networks': [{'there': 'DC0_DVPG0', 'here': 'business'}]")));
         accepted(act("cut-over"));
-        for (int disk = 0; disk < 5; disk++) {
+        int ofMembers = 0;
+        while (ofMembers < 4) {
             TwinTransfers.Arrival next = arrival();
             if (!next.content().toStringUtf8().startsWith("the shop")) {
                 next.answer().run();
+                ofMembers++;
             }
         }
         until("/imports/ledger", "/state", "done");

@@ -8,8 +8,8 @@ import java.util.List;
 
 /** The value of {@code --disk}. */
 final class DiskOption {
-    private static final String RESERVATIONS = "scsi-reservations";
-    private static final List<String> MODES = List.of("ro", "multi-writer", RESERVATIONS);
+
+    private static final List<String> MODES = List.of("ro", "multi-writer", "scsi-reservations");
 
     private DiskOption() {}
 
@@ -23,8 +23,9 @@ final class DiskOption {
         boolean readOnly = mode.equals("ro");
         Api.NewDisk disk =
                 new Api.NewDisk().datastore(parts.getFirst()).sharing(mode.isEmpty() || readOnly ? null : mode);
+        boolean lun = !mode.isEmpty() && parts.get(1).matches("[0-9]+");
         // What only looks like a size, as 20GB does, gets the error of a size.
-        if (parts.size() == 2 && !isWord(parts.get(1)) && !readOnly && !mode.equals(RESERVATIONS)) {
+        if (parts.size() == 2 && !isWord(parts.get(1)) && !readOnly && !lun) {
             return disk.sizeBytes(root.size("--disk", parts.get(1), Bytes::ofDevice));
         }
         disk.volume(parts.get(1))

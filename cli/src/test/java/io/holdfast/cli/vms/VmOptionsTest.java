@@ -31,6 +31,7 @@ class VmOptionsTest {
         String create = "vm create a --cpu 1 --memory 1GiB --disk ";
         assertThat(sent(create + "s:1MiB:multi-writer")).contains("'sharing':'multi-writer','sizeBytes':1048576");
         assertThat(sent(create + "s:data:multi-writer")).contains("'sharing':'multi-writer','volume':'data'");
+        assertThat(sent(create + "s:3:multi-writer")).contains("'volume':'3'");
         assertThat(sent(create + "s:3:scsi-reservations")).contains("'sharing':'scsi-reservations','volume':'3'");
         assertThat(sent(create + "s:multi-writer --disk s:3:ro"))
                 .contains("'volume':'3','readOnly':true")
