@@ -18,8 +18,8 @@ const slow =
 const testMillis = 60_000;
 /** What changes something may have to wait for a host. */
 const writeMillis = 20_000;
-/** Before the manager answers these, it tries a BMC in two ways, lets the hosts mount a server, or reads a whole wave. */
-const probing = /\/(hosts(\/[^/]+)?|datastores|waves\/[^/]+(\/preview|\/actions\/(test|cut-over))?)$/;
+/** For these, the manager tries a BMC in two ways, has a server mounted or a shared disk zeroed, or reads a wave. */
+const probing = /\/(hosts(\/[^/]+)?|datastores|disks|waves\/[^/]+(\/preview|\/actions\/(test|cut-over))?)$/;
 const probeMillis = 300_000;
 
 /** The browser's own words for this are English, and hide that a write may have arrived. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,16 +119,19 @@ class VsphereSharedDisksTest extends VsphereRig {
                 withLogin("'vms': [" + BOTH + ", {'vm': 'old shop'}], 'datastore': 'shared',"
                         + " 'fullCopy': true, 'networks': [{'there': 'DC0_DVPG0', 'here': 'business'}]")));
         accepted(act("cut-over"));
-        int ofMembers = 0;
-        while (ofMembers < 4) {
+        List<Runnable> ofShop = new ArrayList<>();
+        for (int disks = 0; disks < 4 || ofShop.isEmpty(); ) {
             TwinTransfers.Arrival next = arrival();
-            if (!next.content().toStringUtf8().startsWith("the shop")) {
+            if (next.content().toStringUtf8().startsWith("the shop")) {
+                ofShop.add(next.answer());
+            } else {
                 next.answer().run();
-                ofMembers++;
+                disks++;
             }
         }
         until("/imports/ledger", "/state", "done");
-        accepted(act("cancel"));
+        vsphere.ask("on", "old shop");
+        ofShop.forEach(Runnable::run);
         until(WAVE, "/stage", "planned");
         nothingIsHere();
     }
