@@ -280,10 +280,14 @@ public final class VolumeMaker {
 
     private Request.FinishVolume zeroed(ClusterLoop loop, Volume volume) throws InterruptedException {
         Command.Builder command = VolumeWorks.creation(datastore(loop.state(), volume.datastore()), volume);
-        try {return Reception.finished(volume, VolumeWorks.work(calls, loop, volume, command));} catch (ProblemException failed) {
-if (Thread.interrupted()) {throw new InterruptedException(failed.getMessage()); // A deleted volume is worth no alarm.
-}
-throw failed;}
+        try {
+            return Reception.finished(volume, VolumeWorks.work(calls, loop, volume, command));
+        } catch (ProblemException failed) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException(failed.getMessage()); // A deleted volume is worth no alarm.
+            }
+            throw failed;
+        }
     }
 
     private Request.FinishVolume copiedBack(ClusterLoop loop, Volume volume, Volume.Source.Overlay overlay, Work work)

@@ -9,12 +9,10 @@ import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Refusal;
-import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * change, the new rule takes over what people have made of the former one.
  */
 final class SharedDiskRules {
+    /** Stored rules are found by their names, so the hash never changes. */
+    private static final long SCATTER = 0x9E3779B97F4A7C15L;
+
     private SharedDiskRules() {}
 
     /** This rule goes by itself when the VM does. */
@@ -74,8 +75,10 @@ final class SharedDiskRules {
     }
 
     private static RuleId id(List<VmId> group) {
-        byte[] members =
-                group.stream().map(VmId::value).collect(Collectors.joining(" ")).getBytes(StandardCharsets.UTF_8);
-        return new RuleId("shared-" + UUID.nameUUIDFromBytes(members).toString().substring(24));
+        long hash = 0;
+        for (VmId member : group) {
+            hash = member.value().chars().asLongStream().reduce(hash + 1, (sum, letter) -> (sum ^ letter) * SCATTER);
+        }
+        return new RuleId("shared-" + HexFormat.of().toHexDigits(hash).substring(0, 12));
     }
 }
