@@ -10,6 +10,7 @@ import io.holdfast.core.Step;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.simulator.fault.FaultKind;
+import io.holdfast.simulator.fault.Schedule;
 import io.holdfast.simulator.world.ProductRules;
 import io.holdfast.simulator.world.Violation;
 import java.util.ArrayList;
@@ -30,6 +31,15 @@ class SharedDiskHistoriesTest {
                     .as("seed %d", seed)
                     .isNull();
         }
+    }
+
+    @Test
+    void neighbourLeavesTheRoomForWhichAMemberIsEnded() {
+        Schedule schedule = Schedule.parse("627078/operator-maintenance@77017+44203:0.0,bmc-lagging@114157+52991:2.1,"
+                + "storage-unplugged@349869+33275:2.0");
+        assertThat(History.run(302, ALL_FAULTS, ProductRules.REAL, schedule, false)
+                        .violation())
+                .isNull();
     }
 
     /** Both VMs are members, and the same history is clean without the sabotage. */

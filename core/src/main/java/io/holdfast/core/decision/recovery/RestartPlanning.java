@@ -290,13 +290,20 @@ public final class RestartPlanning {
     private static @Nullable HostId movingTo(StepDraft turn, Vm vm, Recovery recovery) {
         HostId to = recovery.preferredHost();
         Host host = to == null ? null : turn.hosts().get(to);
-        boolean named = recovery.leaving() && recovery.failedHosts().isEmpty();
+        boolean named = recovery.leaving()
+                && (recovery.failedHosts().isEmpty()
+                        || (to != null && !recovery.failedHosts().contains(to) && memberLeaves(turn)));
         return named
                         && host != null
                         && !HostCapacity.tooOld(turn, vm).contains(to)
                         && whyNotThere(turn, List.of(vm), host) == null
                 ? to
                 : null;
+    }
+
+    /** A VM with a shared disk is being ended for a host, often its only choice. No other may take that room. */
+    private static boolean memberLeaves(StepDraft turn) {
+        return turn.stored().sharing().keySet().stream().anyMatch(vm -> ParkedRuns.leaves(turn, vm));
     }
 
     /** This demand without the hosts that would misread the VM's disks. */
