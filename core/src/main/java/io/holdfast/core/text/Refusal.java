@@ -275,9 +275,7 @@ public enum Refusal implements Text {
     REJECT_SHARING_DIFFERS(
             "Virtual machine {1} has volume {0} with another kind of sharing. Give the disk the same sharing in all virtual machines.",
             "虚拟机 {1} 以另一种共享方式使用卷 {0}。请在所有虚拟机中为该磁盘设置相同的共享方式。"),
-    REJECT_SHARING_UNDECLARED(
-            "Volume {0} is a shared volume. Attach it with the sharing multi-writer.",
-            "卷 {0} 是共享卷。请以 multi-writer 共享方式挂载。"),
+    REJECT_SHARING_UNDECLARED("Volume {0} is shared. Attach it as multi-writer.", "卷 {0} 是共享卷。请以 multi-writer 方式挂载。"),
     REJECT_SHARING_PRIVATE(
             "Volume {0} was not made for sharing. Make a copy of it with the sharing multi-writer.",
             "卷 {0} 创建时未设为共享。请以 multi-writer 共享方式创建它的副本。"),
@@ -290,9 +288,7 @@ public enum Refusal implements Text {
     REJECT_SHARING_APART(
             "Rule {0} keeps the virtual machines of this shared disk apart, and could not hold with one more. Give that one a host of its own, or make the rule not strict.",
             "规则 {0} 要求使用该共享磁盘的虚拟机分开运行，再加一台将无法满足。请为它提供单独的主机，或将规则改为非强制。"),
-    REJECT_SHARING_BUS(
-            "The disk bus virtio-blk passes no SCSI reservations on. Give virtual machine {0} the bus virtio-scsi.",
-            "virtio-blk 磁盘总线不支持 SCSI 预留。请将虚拟机 {0} 的磁盘总线改为 virtio-scsi。"),
+    REJECT_SHARING_BUS("For SCSI reservations, give {0} the disk bus virtio-scsi.", "SCSI 预留需要 {0} 使用 virtio-scsi 总线。"),
     REJECT_SHARING_RUNS(
             "Virtual machine {0} runs. Stop it before it gets its first shared disk, or loses its last.",
             "虚拟机 {0} 正在运行。添加第一块或卸载最后一块共享磁盘前请先关机。"),
