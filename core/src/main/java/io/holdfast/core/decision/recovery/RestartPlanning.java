@@ -286,24 +286,21 @@ public final class RestartPlanning {
                 && turn.nanos() - turn.leases.ledSinceNanos() < TARGET_PATIENCE_NANOS;
     }
 
-    /** A VM that was stopped to be moved goes to the host that was named, if that can take it now. */
+    /**
+     * A VM that was stopped to be moved goes to the host that was named, if that can take it now. Any other choice
+     * could take the room for which a neighbour was ended.
+     */
     private static @Nullable HostId movingTo(StepDraft turn, Vm vm, Recovery recovery) {
         HostId to = recovery.preferredHost();
         Host host = to == null ? null : turn.hosts().get(to);
-        boolean named = recovery.leaving()
-                && (recovery.failedHosts().isEmpty()
-                        || (to != null && !recovery.failedHosts().contains(to) && memberLeaves(turn)));
+        boolean named =
+                recovery.leaving() && to != null && !recovery.failedHosts().contains(to);
         return named
                         && host != null
                         && !HostCapacity.tooOld(turn, vm).contains(to)
                         && whyNotThere(turn, List.of(vm), host) == null
                 ? to
                 : null;
-    }
-
-    /** A VM with a shared disk is being ended for a host, often its only choice. No other may take that room. */
-    private static boolean memberLeaves(StepDraft turn) {
-        return turn.stored().sharing().keySet().stream().anyMatch(vm -> ParkedRuns.leaves(turn, vm));
     }
 
     /** This demand without the hosts that would misread the VM's disks. */
