@@ -87,7 +87,8 @@ final class PlanesBench implements Callable<Integer> {
                 HealingStory.class,
                 KvmStory.class,
                 NodesStory.class,
-                QualifyStory.class
+                QualifyStory.class,
+                SharedDisksStory.Run.class
             })
     static final class Scenarios {
         @Command(
