@@ -57,4 +57,4 @@ X
 done
 exec qemu-system-x86_64 -machine q35 -accel "$3" -cpu max -m 2G -nodefaults -display none -serial stdio "${cards[@]}" \
   -device virtio-rng-pci -drive "file=$here/disk,format=raw,if=virtio" -kernel "$here/kernel" -initrd "$here/initrd" \
-  -append 'root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 cryptomgr.notests no_timer_check mitigations=off' </dev/null
+  -append 'root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 cryptomgr.notests no_timer_check mitigations=off norandmaps' </dev/null
