@@ -1,6 +1,7 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.core.Request;
+import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.RequestedState;
@@ -116,10 +117,22 @@ final class HandOver implements PlanRuns.Course {
                 return run;
             }
         }
+        // Late reports and a change of leader look like an outage for a moment. That is no reason to give up.
+        if (plan.home().outage() != null || plan.home().startsHeld()) {
+            show.accept(Progress.waiting(
+                            plan.home().startsHeld()
+                                    ? SiteText.AWAITS_WORD.of(plan.peer())
+                                    : SiteText.AWAITS_HOSTS.of())
+                    .cancellableIf(true));
+            return run;
+        }
+        SiteRequest leaving = new SiteRequest.SetLeaving(plan.id(), run.home(), true);
         try {
-            plan.store(new SiteRequest.SetLeaving(plan.id(), run.home(), true));
+            plan.store(leaving);
         } catch (ProblemException refused) {
-            return PlanStart.passes(refused) ? run : callOff(run, Words.of(refused));
+            // Such a moment may have begun since the look above.
+            boolean lasts = RequestPreview.refusal(plan.state(), new Request.Site(leaving)) != null;
+            return lasts && !PlanStart.passes(refused) ? callOff(run, Words.of(refused)) : run;
         }
         // From now on nothing starts, so this look has all that run.
         return Objects.requireNonNullElse(sites.plan(plan.id()), plan).entries().stream()

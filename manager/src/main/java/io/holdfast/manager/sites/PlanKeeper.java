@@ -1,12 +1,15 @@
 package io.holdfast.manager.sites;
 
+import io.holdfast.core.Now;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.decision.readiness.PlanRoom;
+import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.manager.backups.VmDefinition;
+import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.volumes.VolumesFeature;
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the VMs of each plan as its settings say, and clears away what no plan needs any more. */
 final class PlanKeeper {
+    private static final long LATE_MILLIS = 15_000;
+
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(10);
     private static final Duration ROOM = Duration.ofMinutes(1);
     private static final int KEPT_RUNS = 10;
@@ -134,6 +139,26 @@ final class PlanKeeper {
                 requireRoom(sites, plan, false);
             }
             throw (withReserve ? SiteText.THIN_RESERVE : SiteText.NO_ROOM).refusal(Words.ofArgument(why.asArgument()));
+        }
+    }
+
+    /**
+     * For a run that would else be called off. False: there is none now, but a host may only be late.
+     *
+     * @throws ProblemException there is none
+     */
+    static boolean hasRoom(Sites sites, Plan plan) {
+        try {
+            requireRoom(sites, plan, false);
+            return true;
+        } catch (ProblemException none) {
+            Now now = sites.frame().workers().now();
+            if (plan.state().health().values().stream()
+                    .noneMatch(host -> host.suspicion() instanceof Suspicion its
+                            && now.millisSince(its.sinceNanos()) < LATE_MILLIS)) {
+                throw none;
+            }
+            return false;
         }
     }
 

@@ -140,7 +140,9 @@ final class ReplicaDrill implements PlanRuns.Course {
             return run;
         }
         if (!held.isEmpty() && copies(plan, run).isEmpty()) {
-            PlanKeeper.requireRoom(sites, plan, false);
+            if (!PlanKeeper.hasRoom(sites, plan)) {
+                return run;
+            }
             new CopyMaker(sites, plan).add(run, held);
         }
         return run.withEach(line -> {

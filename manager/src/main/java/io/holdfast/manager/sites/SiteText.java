@@ -129,6 +129,7 @@ enum SiteText {
     AWAITS_WORD(
             "Waiting for the word that {0} has not taken over. If that site is lost, confirm the home",
             "正在等待 {0} 确认其未接管。如果该站点已丢失，请确认归属"),
+    AWAITS_HOSTS("Waiting until a host of this site reports", "正在等待本站点的主机上报"),
     AWAITS_COPY("Waiting until the replica of {0} has caught up", "正在等待 {0} 的容灾副本追平"),
     AWAITS_PROOF("Waiting for the proof that {0} has stopped", "正在等待 {0} 已停止的证明"),
     STOPPING("Shutting {0} down", "正在关闭 {0}"),

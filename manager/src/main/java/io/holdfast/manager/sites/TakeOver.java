@@ -78,7 +78,9 @@ final class TakeOver implements PlanRuns.Course {
             return run;
         }
         try {
-            PlanKeeper.requireRoom(sites, plan, false);
+            if (!PlanKeeper.hasRoom(sites, plan)) {
+                return run;
+            }
             Arrival.requirePossible(plan, run.actor());
             return run.to(PlanRun.Stage.READY);
         } catch (ProblemException refused) {
