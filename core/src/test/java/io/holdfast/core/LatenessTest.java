@@ -159,6 +159,34 @@ class LatenessTest {
     }
 
     @Test
+    void aHostThatWasDeadBeforeAStartKeepsNoOtherFromTakingVms() {
+        world.at(HOSTS).powerOff();
+        world.run(3000);
+        world.restartManager();
+
+        world.until(1500, () -> examined() > 0);
+
+        assertThat(examined())
+                .as("all at once, or the first would get every VM")
+                .isEqualTo(HOSTS - 1);
+    }
+
+    @Test
+    void aLivingHostThatHasYetToConnectDoes() {
+        unread(HOSTS, HOSTS, true);
+        world.restartManager();
+
+        world.run(3000);
+
+        assertThat(examined()).isZero();
+        assertThat(Core.busy(world.state, world.now())).isTrue();
+    }
+
+    private int examined() {
+        return world.state.working.examined().size();
+    }
+
+    @Test
     void aCrowdThatNeverArrivesIsSuspectedAfterHalfAMinute() {
         unread(1, HOSTS, true);
         world.restartManager();

@@ -86,8 +86,8 @@ public final class Core {
     }
 
     /**
-     * Whether a large cluster needs the processor now: a crowd of its hosts is late, or a host has just become suspect.
-     * Work that can wait should wait then.
+     * Whether a large cluster needs the processor now: a crowd of its hosts is late, one has yet to connect, or a host
+     * has just become suspect. Work that can wait should wait then.
      */
     public static boolean busy(State state, Now now) {
         return Lateness.busy(new StepDraft(state, now));

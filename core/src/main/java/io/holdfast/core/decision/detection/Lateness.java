@@ -44,7 +44,8 @@ public record Lateness(int late, int unheard, int many) {
                 return true;
             }
         }
-        return of(turn, turn.nanos()).crowd();
+        Lateness now = of(turn, turn.nanos());
+        return now.crowd() || now.unheard() > 0;
     }
 
     /** Counts. A small cluster never has a crowd. */

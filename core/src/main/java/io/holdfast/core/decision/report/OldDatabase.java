@@ -125,7 +125,7 @@ public final class OldDatabase {
                 return run(turn, host, status.vm(), status.run());
             }
         }
-        List<DatastoreId> unexamined = unexamined(turn, host, report);
+        List<DatastoreId> unexamined = unexamined(turn, host, report, repeated);
         boolean settled = !first && unexamined.isEmpty();
         // A forgotten run may have been too young for its slot at the first look, and its host may never report.
         boolean mayHide = !turn.suspects.isEmpty()
@@ -155,14 +155,47 @@ public final class OldDatabase {
             }
         }
         for (DatastoreId datastore : unexamined) {
-            if (!othersDial(turn)
+            if ((first || hasTurn(turn, host, report))
+                    && !othersDial(turn)
                     && showsAllOthers(turn, host, report, datastore)
                     && !report.seeksStrangers(datastore)) {
+                boolean news = !turn.examined.contains(HostCapacity.key(host, datastore));
                 turn.examined = turn.examined.plus(HostCapacity.key(host, datastore));
                 turn.planDue |= !turn.moves().isEmpty();
+                if (news && turn.hosts().size() > Cluster.CROWD) {
+                    examineOthers(turn, datastore);
+                }
             }
         }
         return false;
+    }
+
+    /** The first host of a large cluster that passes takes the others along. So few reports need to try. */
+    private static boolean hasTurn(StepDraft turn, HostId host, Report report) {
+        int turns = turn.hosts().size() / Cluster.CROWD;
+        return turns <= 1 || !turn.examined.isEmpty() || Math.floorMod(report.sequence() + host.hashCode(), turns) == 0;
+    }
+
+    /**
+     * The last reports of the other hosts count at once. Else a plan would fill the first host with all VMs that wait.
+     */
+    private static void examineOthers(StepDraft turn, DatastoreId datastore) {
+        boolean allKnown = turn.hosts().values().stream()
+                .allMatch(other ->
+                        !other.datastores().contains(datastore) || knownOtherwise(turn, other.id(), datastore));
+        for (HostHealth other : turn.health.values()) {
+            String key = HostCapacity.key(other.host(), datastore);
+            if (!turn.examined.contains(key)
+                    && other.renews(datastore)
+                    && other.report() instanceof Report report
+                    && !report.seeksStrangers(datastore)
+                    && (report.leavesOut(datastore)
+                            ? allKnown
+                            : showsAllOthers(turn, other.host(), report, datastore))) {
+                turn.examined = turn.examined.plus(key);
+            }
+        }
+        turn.planDue = true;
     }
 
     /**
@@ -215,24 +248,41 @@ public final class OldDatabase {
         return seen;
     }
 
-    private static List<DatastoreId> unexamined(StepDraft turn, HostId host, Report report) {
+    private static List<DatastoreId> unexamined(StepDraft turn, HostId host, Report report, boolean repeated) {
         List<DatastoreId> result = new ArrayList<>();
         for (LeaseStatus lease : report.leases()) {
-            if (lease.renews() && !HostCapacity.examined(turn, host, lease.datastore())) {
+            // Each start asks again whether the host has come up on a copy.
+            boolean examined = repeated
+                    ? turn.examined.contains(HostCapacity.key(host, lease.datastore()))
+                    : HostCapacity.examined(turn, host, lease.datastore());
+            if (lease.renews() && !examined) {
                 result.add(lease.datastore());
             }
         }
         return result;
     }
 
-    /** Hosts of a large cluster are still in line. To seek their slots at each report would keep them there. */
+    /**
+     * Hosts of a large cluster are still in line. To seek their slots at each report would keep them there. One whose
+     * lease stands still is not in line.
+     */
     private static boolean othersDial(StepDraft turn) {
-        return turn.hosts().size() > Cluster.CROWD
-                && turn.health.values().stream()
-                        .anyMatch(other -> other.hello() == null
-                                && other.suspicion() == null
-                                && turn.nanos() < other.graceUntilNanos()
-                                && turn.facts().containsKey(other.host()));
+        if (turn.hosts().size() <= Cluster.CROWD) {
+            return false;
+        }
+        List<HostId> unheard = new ArrayList<>();
+        for (HostHealth other : turn.health.values()) {
+            if (other.hello() == null
+                    && other.suspicion() == null
+                    && turn.nanos() < other.graceUntilNanos()
+                    && turn.facts().containsKey(other.host())) {
+                unheard.add(other.host());
+                if (unheard.size() > Cluster.CROWD) {
+                    return true;
+                }
+            }
+        }
+        return unheard.stream().anyMatch(other -> awaited(turn, other));
     }
 
     private static boolean showsAllOthers(StepDraft turn, HostId host, Report report, DatastoreId datastore) {
