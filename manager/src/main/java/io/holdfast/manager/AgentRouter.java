@@ -26,6 +26,7 @@ import io.holdfast.manager.pki.HostCertificate;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.ManagerNames;
 import io.holdfast.manager.readiness.HostSights;
+import io.holdfast.manager.store.Ids;
 import io.holdfast.manager.work.SteadyClock;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.CommandResult;
@@ -86,7 +87,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void reached(String hostId, String address) {
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         String facing = clusters.of(id)
                 .map(loop -> loop.state().hosts().get(id))
                 .map(host -> ManagerNames.facing(listen, address, host.managementAddress()))
@@ -117,7 +118,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public @Nullable String refusal(String hostId, Hello hello, String address) {
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         ClusterLoop loop = clusters.of(id).orElse(null);
         io.holdfast.core.health.Hello said = AgentReports.hello(hello, address);
         if (loop == null) {
@@ -155,13 +156,13 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public @Nullable Welcome welcome(String hostId, Hello hello) {
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         return clusters.of(id).map(loop -> configurations.of(loop.state(), id)).orElse(null);
     }
 
     @Override
     public void connected(String hostId, Hello hello) {
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         LOG.info("Agent of {} connected: boot {}, start {}", hostId, hello.getBootId(), hello.getAgentStart());
         calls.connected(hostId, hello.getBootId());
         clusters.of(id)
@@ -170,7 +171,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void reported(String hostId, Report report) {
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         if (report.hasArbiter()) {
             arbiters.seen(id, report.getArbiter());
         }
@@ -205,7 +206,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void sampled(String hostId, UsageSample sample) {
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         clusters.of(id).ifPresent(loop -> performance.sampled(loop.state(), id, sample));
     }
 
@@ -214,7 +215,7 @@ final class AgentRouter implements AgentListener {
         if (calls.resulted(hostId, result) || sessions.resulted(result)) {
             return;
         }
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         CommandRunner to = runner;
         if (to != null) {
             clusters.of(id).ifPresent(loop -> to.resulted(loop, id, result));
@@ -228,7 +229,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void disconnected(String hostId) {
-        HostId id = new HostId(hostId);
+        HostId id = Ids.HOSTS.of(hostId);
         LOG.info("Agent of {} disconnected", hostId);
         sessions.disconnected(hostId);
         vms.forget(id);

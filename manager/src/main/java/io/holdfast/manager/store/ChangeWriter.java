@@ -28,13 +28,18 @@ import static org.jooq.impl.DSL.val;
 import io.holdfast.core.Change;
 import io.holdfast.core.TimelineEntry;
 import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Recovery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Query;
 import org.jooq.Row6;
 import org.jooq.Table;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +59,9 @@ final class ChangeWriter {
     private final List<TimelineRecord> lines = new ArrayList<>();
     private final List<Row6<Long, String, Long, String, Long, String>> proofRows = new ArrayList<>();
     private final List<Row6<Long, String, String, String, String, String>> lineRows = new ArrayList<>();
+    private final Map<VmId, Placement> placements = new LinkedHashMap<>();
+    private final Map<VmId, Recovery> recoveries = new LinkedHashMap<>();
+    private final List<String> recovered = new ArrayList<>();
     private long nextProof;
     private long nextTimeline;
 
@@ -89,33 +97,78 @@ final class ChangeWriter {
         }
     }
 
-    /** A dead host brings dozens of proofs and lines, and a statement costs more than its rows: they go together. */
+    /**
+     * A dead host brings dozens of proofs, lines, placements and recoveries, and a statement costs more than its rows:
+     * they go together.
+     */
     void apply(List<Change> changes) {
         changes.forEach(this::apply);
-        for (int at = 0; at < proofRows.size(); at += ROWS_AT_ONCE) {
-            write.insertInto(
-                            PROOFS,
-                            PROOFS.ID,
-                            PROOFS.CLUSTER_ID,
-                            PROOFS.EPOCH,
-                            PROOFS.VM_ID,
-                            PROOFS.RUN,
-                            PROOFS.CONTENT)
-                    .valuesOfRows(proofRows.subList(at, Math.min(at + ROWS_AT_ONCE, proofRows.size())))
+        inParts(
+                proofRows,
+                part -> write.insertInto(
+                                PROOFS,
+                                PROOFS.ID,
+                                PROOFS.CLUSTER_ID,
+                                PROOFS.EPOCH,
+                                PROOFS.VM_ID,
+                                PROOFS.RUN,
+                                PROOFS.CONTENT)
+                        .valuesOfRows(part));
+        inParts(
+                lineRows,
+                part -> write.insertInto(
+                                TIMELINE,
+                                TIMELINE.ID,
+                                TIMELINE.CLUSTER_ID,
+                                TIMELINE.HOST_ID,
+                                TIMELINE.VM_ID,
+                                TIMELINE.FAILOVER_ID,
+                                TIMELINE.CONTENT)
+                        .valuesOfRows(part));
+        inParts(List.copyOf(placements.values()), this::putPlacements);
+        inParts(recovered, part -> write.deleteFrom(RECOVERIES).where(RECOVERIES.VM_ID.in(part)));
+        inParts(List.copyOf(recoveries.values()), this::putRecoveries);
+    }
+
+    private static <T> void inParts(List<T> rows, Function<List<T>, Query> statement) {
+        for (int at = 0; at < rows.size(); at += ROWS_AT_ONCE) {
+            statement
+                    .apply(rows.subList(at, Math.min(at + ROWS_AT_ONCE, rows.size())))
                     .execute();
         }
-        for (int at = 0; at < lineRows.size(); at += ROWS_AT_ONCE) {
-            write.insertInto(
-                            TIMELINE,
-                            TIMELINE.ID,
-                            TIMELINE.CLUSTER_ID,
-                            TIMELINE.HOST_ID,
-                            TIMELINE.VM_ID,
-                            TIMELINE.FAILOVER_ID,
-                            TIMELINE.CONTENT)
-                    .valuesOfRows(lineRows.subList(at, Math.min(at + ROWS_AT_ONCE, lineRows.size())))
-                    .execute();
-        }
+    }
+
+    private Query putPlacements(List<Placement> all) {
+        var rows = all.stream()
+                .map(each -> row(
+                        each.vm().value(),
+                        cluster.value(),
+                        each.run(),
+                        each.host().value(),
+                        json.write(each)))
+                .toList();
+        return write.insertInto(
+                        PLACEMENTS,
+                        PLACEMENTS.VM_ID,
+                        PLACEMENTS.CLUSTER_ID,
+                        PLACEMENTS.RUN,
+                        PLACEMENTS.HOST_ID,
+                        PLACEMENTS.CONTENT)
+                .valuesOfRows(rows)
+                .onDuplicateKeyUpdate()
+                .setNonPrimaryKeyToExcluded();
+    }
+
+    private Query putRecoveries(List<Recovery> all) {
+        var rows = all.stream()
+                .map(each ->
+                        row(each.vm().value(), cluster.value(), each.stage().name(), json.write(each)))
+                .toList();
+        return write.insertInto(
+                        RECOVERIES, RECOVERIES.VM_ID, RECOVERIES.CLUSTER_ID, RECOVERIES.STAGE, RECOVERIES.CONTENT)
+                .valuesOfRows(rows)
+                .onDuplicateKeyUpdate()
+                .setNonPrimaryKeyToExcluded();
     }
 
     private void apply(Change change) {
@@ -245,17 +298,11 @@ final class ChangeWriter {
                                 json.write(put.fence())));
             case Change.RemoveGuestFence remove ->
                 remove(GUEST_FENCES, GUEST_FENCES.VM_ID, remove.vm().value());
-            case Change.PutPlacement put ->
-                put(
-                        PLACEMENTS,
-                        Map.of(PLACEMENTS.VM_ID, put.placement().vm().value()),
-                        Map.of(
-                                PLACEMENTS.CLUSTER_ID, cluster.value(),
-                                PLACEMENTS.RUN, put.placement().run(),
-                                PLACEMENTS.HOST_ID, put.placement().host().value(),
-                                PLACEMENTS.CONTENT, json.write(put.placement())));
-            case Change.RemovePlacement remove ->
+            case Change.PutPlacement put -> placements.put(put.placement().vm(), put.placement());
+            case Change.RemovePlacement remove -> {
+                placements.remove(remove.vm());
                 remove(PLACEMENTS, PLACEMENTS.VM_ID, remove.vm().value());
+            }
             case Change.RecordProof record -> recordProof(record);
             case Change.PutFailover put ->
                 put(
@@ -269,16 +316,11 @@ final class ChangeWriter {
                                 FAILOVERS.OPENED_AT, put.failover().openedWallMillis(),
                                 FAILOVERS.CLOSED_AT, put.failover().closedWallMillis(),
                                 FAILOVERS.CONTENT, json.write(put.failover())));
-            case Change.PutRecovery put ->
-                put(
-                        RECOVERIES,
-                        Map.of(RECOVERIES.VM_ID, put.recovery().vm().value()),
-                        Map.of(
-                                RECOVERIES.CLUSTER_ID, cluster.value(),
-                                RECOVERIES.STAGE, put.recovery().stage().name(),
-                                RECOVERIES.CONTENT, json.write(put.recovery())));
-            case Change.RemoveRecovery remove ->
-                remove(RECOVERIES, RECOVERIES.VM_ID, remove.vm().value());
+            case Change.PutRecovery put -> recoveries.put(put.recovery().vm(), put.recovery());
+            case Change.RemoveRecovery remove -> {
+                recoveries.remove(remove.vm());
+                recovered.add(remove.vm().value());
+            }
             case Change.PutMove put ->
                 put(
                         MOVES,

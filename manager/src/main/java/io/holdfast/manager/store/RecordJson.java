@@ -32,6 +32,8 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -43,16 +45,28 @@ import java.util.function.Function;
 public final class RecordJson {
     private final JsonMapper mapper;
 
+    /** Also reads older records, at twice the cost. */
+    private final JsonMapper upgrading;
+
+    /** The types of which a record has needed that. */
+    private final Set<Class<?>> older = ConcurrentHashMap.newKeySet();
+
     public RecordJson() {
         this(AddedFields.ALL);
     }
 
     RecordJson(List<AddedFields.Field> added) {
+        mapper = strict().build();
+        upgrading = strict().addModule(new SimpleModule("upgrades").setDeserializerModifier(new RecordUpgrades(added)))
+                .build();
+    }
+
+    private static JsonMapper.Builder strict() {
         SimpleModule ids = new SimpleModule("ids");
         id(ids, ClusterId.class, ClusterId::value, ClusterId::new);
-        id(ids, HostId.class, HostId::value, HostId::new);
-        id(ids, VmId.class, VmId::value, VmId::new);
-        id(ids, DatastoreId.class, DatastoreId::value, DatastoreId::new);
+        id(ids, HostId.class, HostId::value, Ids.HOSTS::of);
+        id(ids, VmId.class, VmId::value, Ids.VMS::of);
+        id(ids, DatastoreId.class, DatastoreId::value, Ids.DATASTORES::of);
         id(ids, VolumeId.class, VolumeId::value, VolumeId::new);
         id(ids, SnapshotId.class, SnapshotId::value, SnapshotId::new);
         id(ids, RuleId.class, RuleId::value, RuleId::new);
@@ -60,7 +74,6 @@ public final class RecordJson {
         id(ids, OperationId.class, OperationId::toString, OperationId::parse);
         JsonMapper.Builder builder = JsonMapper.builder()
                 .addModule(ids)
-                .addModule(new SimpleModule("upgrades").setDeserializerModifier(new RecordUpgrades(added)))
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
                 .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -69,7 +82,7 @@ public final class RecordJson {
         byKind(builder, Rule.class);
         byKind(builder, Change.class);
         byKind(builder, Volume.Source.class);
-        this.mapper = builder.build();
+        return builder;
     }
 
     /** The record as JSON. */
@@ -103,8 +116,15 @@ public final class RecordJson {
      * @throws UnreadableRecordException the column doesn't hold such a record
      */
     public <T> T read(String json, Class<T> type) {
+        if (!older.contains(type)) {
+            try {
+                return mapper.readValue(json, type);
+            } catch (JsonProcessingException lacksFields) {
+                older.add(type);
+            }
+        }
         try {
-            return mapper.readValue(json, type);
+            return upgrading.readValue(json, type);
         } catch (JsonProcessingException failure) {
             throw new UnreadableRecordException(
                     "The database holds a " + type.getSimpleName() + " that this version can't read ("

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.core.Change;
+import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
@@ -17,6 +18,9 @@ import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.Stage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +30,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,6 +137,35 @@ class SqlLedgerTest {
 
     private static Transaction changes(Change... changes) {
         return Transaction.of(CLUSTER, "Test", List.of(changes));
+    }
+
+    @Test
+    void manyPlacementsAndRecoveriesOfOneTransactionEndAsTheirLastChangesSay() throws Exception {
+        try (SqlLedger ledger = open()) {
+            ledger.takeLeadership("m");
+            ledger.commit(cluster("one"));
+            Random random = new Random(1);
+            for (int round = 0; round < 3; round++) {
+                List<Change> changes = IntStream.range(1, 900)
+                        .mapToObj(number -> anyChange(random, number))
+                        .toList();
+                StoredState expected = ledger.load(CLUSTER).apply(changes);
+
+                ledger.commit(Transaction.of(CLUSTER, "Test", changes));
+
+                assertThat(ledger.load(CLUSTER)).isEqualTo(expected);
+            }
+        }
+    }
+
+    private static Change anyChange(Random random, int number) {
+        VmId vm = new VmId("v" + random.nextInt(300));
+        return switch (random.nextInt(4)) {
+            case 0 -> new Change.PutPlacement(Placement.of(vm, number, new HostId("h1"), "boot", List.of(), List.of()));
+            case 1 -> new Change.RemovePlacement(vm);
+            case 2 -> new Change.PutRecovery(Recovery.begin(vm, null, Stage.ISOLATED, null, number));
+            default -> new Change.RemoveRecovery(vm);
+        };
     }
 
     @Test
