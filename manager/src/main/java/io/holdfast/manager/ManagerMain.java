@@ -61,6 +61,8 @@ public final class ManagerMain {
         System.setProperty(
                 "jdk.virtualThreadScheduler.parallelism",
                 Integer.toString(Math.max(CARRIERS, Runtime.getRuntime().availableProcessors())));
+        // Else Netty takes a stack trace of every 128th buffer.
+        System.setProperty("io.grpc.netty.shaded.io.netty.leakDetection.level", "disabled");
         System.setProperty("org.jooq.no-logo", "true");
         System.setProperty("org.jooq.no-tips", "true");
         if (arguments.length > 0 && DatabaseCommands.NAMES.contains(arguments[0])) {

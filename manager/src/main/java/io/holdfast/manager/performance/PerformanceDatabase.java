@@ -61,7 +61,9 @@ final class PerformanceDatabase {
     }
 
     private Connection open() throws SQLException {
-        Connection connection = new SQLiteConfig().createConnection("jdbc:sqlite:" + file);
+        SQLiteConfig config = new SQLiteConfig();
+        config.setGetGeneratedKeys(false); // It costs a query for each row.
+        Connection connection = config.createConnection("jdbc:sqlite:" + file);
         try (Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             int found;

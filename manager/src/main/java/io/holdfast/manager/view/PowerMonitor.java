@@ -119,12 +119,18 @@ public final class PowerMonitor {
 
     /** Asks every BMC that isn't being asked already; returns at once. */
     public void round() {
+        boolean large = pause().toMillis() > LEAST_PAUSE_MILLIS;
         long turn = 0;
         for (State state : clusters.states()) {
             if (!state.leading()) {
                 continue; // Two managers asking double what a BMC has to bear.
             }
             for (Host host : state.hosts().values()) {
+                if (large) {
+                    // Else one round in five would ask for all sensors.
+                    healthAgain.computeIfAbsent(
+                            host.id(), id -> workers.nanos() + Math.floorMod(1000L * id.hashCode(), HEALTH_NANOS));
+                }
                 if (host.bmc() != null && due(readAgain, host.id()) && asking.add(host.id())) {
                     long waitMillis = APART_MILLIS * turn++;
                     workers.once("power-reading", () -> read(host.id(), waitMillis));
