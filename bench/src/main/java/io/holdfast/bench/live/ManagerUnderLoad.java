@@ -112,7 +112,8 @@ final class ManagerUnderLoad implements AutoCloseable {
             throw new IllegalStateException("the manager has ended with exit code " + process.exitValue());
         }
         try {
-            return get("/status").path("role").asText().equals("leader");
+            // As a supervisor asks. With a key, the answer would count all VMs.
+            return send("GET", "/status", "", false).path("role").asText().equals("leader");
         } catch (UncheckedIOException starting) {
             return false;
         }
@@ -176,14 +177,20 @@ final class ManagerUnderLoad implements AutoCloseable {
 
     /** One request as root. The body has single quotes for double ones. A refusal is an exception. */
     JsonNode send(String method, String path, String body) {
+        return send(method, path, body, true);
+    }
+
+    private JsonNode send(String method, String path, String body, boolean asRoot) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + restPort + "/api/v1" + path))
-                    .header("Authorization", authorization())
+            HttpRequest.Builder request = HttpRequest.newBuilder(
+                            URI.create("http://127.0.0.1:" + restPort + "/api/v1" + path))
                     .header("Content-Type", "application/json")
                     .timeout(Duration.ofMinutes(2))
-                    .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-                    .build();
-            HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+                    .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+            if (asRoot) {
+                request.header("Authorization", authorization());
+            }
+            HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() >= 300) {
                 throw new IOException(response.body());
             }

@@ -177,6 +177,10 @@ final class PlayedAgent implements AutoCloseable {
         powered = false;
     }
 
+    synchronized boolean welcomed() {
+        return welcome != null;
+    }
+
     boolean powered() {
         return powered;
     }

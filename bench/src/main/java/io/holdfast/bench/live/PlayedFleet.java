@@ -143,7 +143,7 @@ final class PlayedFleet implements AutoCloseable {
         long living = agents.stream().filter(PlayedAgent::powered).count();
         await(
                 "all hosts are connected",
-                () -> manager.get("/status").at("/hosts/connected").asLong() >= living);
+                () -> agents.stream().filter(PlayedAgent::powered).allMatch(PlayedAgent::welcomed));
         await(
                 "all hosts are healthy",
                 () -> manager.get("/hosts")
@@ -190,7 +190,7 @@ final class PlayedFleet implements AutoCloseable {
             }
             // A list of a thousand hosts is work for the manager, and the question must not be the load.
             LockSupport.parkNanos(Math.clamp(
-                    4 * (System.nanoTime() - asked), PlayedAgent.INTERVAL_NANOS / 2, 2 * PlayedAgent.INTERVAL_NANOS));
+                    4 * (System.nanoTime() - asked), PlayedAgent.INTERVAL_NANOS / 5, 2 * PlayedAgent.INTERVAL_NANOS));
         }
     }
 
