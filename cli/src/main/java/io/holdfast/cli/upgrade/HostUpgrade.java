@@ -8,6 +8,7 @@ import io.holdfast.cli.client.RootShell;
 import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Progress;
+import io.holdfast.cli.vms.LiveMigration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -67,7 +68,7 @@ final class HostUpgrade {
                 session.api().read(ApiClient.query("/vms", Map.of("host", name)), Api.ListVmsAnswer::new);
         Api.Host host = look();
         return !host.maintenance()
-                && vms.items().stream().allMatch(vm -> vm.liveMigration())
+                && vms.items().stream().allMatch(LiveMigration::allowed)
                 && !new Restarts(session).anyOn(host);
     }
 

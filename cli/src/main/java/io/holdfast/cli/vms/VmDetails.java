@@ -108,7 +108,7 @@ final class VmDetails {
                 .add("priority", session.words().code(vm.priority()))
                 .add("nextWhen", nextWhen(session, vm))
                 .add("failback", flag(session, vm.hasFailback(), vm.failback()))
-                .add("liveMigration", flag(session, vm.hasLiveMigration(), vm.liveMigration()))
+                .add("liveMigration", flag(session, vm.hasLiveMigration(), LiveMigration.allowed(vm)))
                 .add("shutdownGraceMillis", View.text(vm.shutdownGraceMillis()))
                 .add("mayPowerOff", flag(session, vm.hasMayPowerOff(), vm.mayPowerOff()))
                 .add("patience", patience(session, vm.patienceMillis()))
@@ -167,7 +167,7 @@ final class VmDetails {
         }
         disks.print(session.terminal(), "");
         for (Api.Disk disk : vm.disks()) {
-            if (disk.hasSharing() && !disk.sharing().equals("none")) {
+            if (LiveMigration.shared(disk)) {
                 List<String> others =
                         disk.sharedWith().stream().map(Api.Reference::name).toList();
                 session.terminal()

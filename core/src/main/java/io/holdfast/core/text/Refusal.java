@@ -76,8 +76,8 @@ public enum Refusal implements Text {
             "数据存储 {1} 上的卷 {0} 已属于虚拟机 {2}。可写卷只能属于一台虚拟机。"),
     REJECT_UNKNOWN_VOLUME("There is no volume {0}. List the volumes and use a name from there.", "没有卷 {0}。请先列出卷。"),
     REJECT_VOLUME_USED(
-            "Volume {0} belongs to virtual machine {1}. Delete the virtual machine, or take the ISO out, first.",
-            "卷 {0} 属于虚拟机 {1}。请先删除该虚拟机，或取出 ISO。"),
+            "Volume {0} belongs to virtual machine {1}. Detach the disk, take the ISO out, or delete the virtual machine first.",
+            "卷 {0} 属于虚拟机 {1}。请先分离磁盘、取出 ISO 或删除该虚拟机。"),
     REJECT_VOLUME_UNFINISHED(
             "Volume {0} of datastore {1} is still being made or deleted, or that broke off. Use another one, or delete it.",
             "数据存储 {1} 的卷 {0} 尚未完成创建或删除，或操作已中断。请使用其他卷，或将其删除。"),

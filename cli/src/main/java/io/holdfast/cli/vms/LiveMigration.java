@@ -1,0 +1,16 @@
+package io.holdfast.cli.vms;
+
+import io.holdfast.api.Api;
+
+/** What a virtual machine's own settings say of a live migration. */
+public final class LiveMigration {
+    private LiveMigration() {}
+
+    public static boolean allowed(Api.Vm vm) {
+        return vm.liveMigration() && vm.disks().stream().noneMatch(LiveMigration::shared);
+    }
+
+    static boolean shared(Api.Disk disk) {
+        return disk.hasSharing() && !disk.sharing().equals("none");
+    }
+}

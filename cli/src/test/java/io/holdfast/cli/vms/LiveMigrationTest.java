@@ -1,0 +1,21 @@
+package io.holdfast.cli.vms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.api.Api;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LiveMigrationTest {
+    private static Api.Vm with(Api.Disk disk) {
+        return new Api.Vm().liveMigration(true).disks(List.of(disk));
+    }
+
+    @Test
+    void aSharedDiskRulesItOutAndTheDiskOfAnOlderManagerDoesNot() {
+        assertThat(LiveMigration.allowed(with(new Api.Disk().sharing("multi-writer"))))
+                .isFalse();
+        assertThat(LiveMigration.allowed(with(new Api.Disk().sharing("none")))).isTrue();
+        assertThat(LiveMigration.allowed(with(new Api.Disk()))).isTrue();
+    }
+}
