@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 record CostTrials(ReplicationLab lab, SitesFigures figures) {
     private static final int IDLE_VMS = 50;
     private static final long TENTH_OF_A_CORE = 100;
+    private static final String JAVA = "io.holdfast.agent.";
 
     /** By so much do two measurements of the same disk differ. */
     private static final int NOISE_PERCENT = 25;
@@ -37,17 +38,22 @@ record CostTrials(ReplicationLab lab, SitesFigures figures) {
                 "ageMillis", plan.view(plan.standby()).path("ageMillis").asLong(Long.MAX_VALUE), SitePlan.RPO_MILLIS);
     }
 
-    /** The figure is the processor time that all hosts spend on one point. */
+    /**
+     * The figure is the processor time that QEMU, its tools and libvirt spend on one point. Agents and keepers are
+     * compared by their whole time: what they use idle falls for minutes after their start, by more than a point costs.
+     */
     void largeDisk() {
         Cost small = ofAPoint(1L << 30);
         Cost large = ofAPoint(1L << 40);
         figures.note("smallMillis", small.millis());
         figures.note("smallSentBytes", small.bytes());
         figures.millis(large.millis(), small.millis() * (100 + NOISE_PERCENT) / 100);
+        figures.note("smallJavaMillis", small.javaMillis());
+        figures.atMost("javaMillis", large.javaMillis(), small.javaMillis() * (100 + NOISE_PERCENT) / 100);
         figures.atMost("sentBytes", large.bytes(), small.bytes() * (100 + NOISE_PERCENT) / 100);
     }
 
-    private record Cost(long millis, long bytes) {}
+    private record Cost(long millis, long javaMillis, long bytes) {}
 
     /** What the hosts spend without replication is measured first, and taken off. */
     private Cost ofAPoint(long diskBytes) {
@@ -56,9 +62,9 @@ record CostTrials(ReplicationLab lab, SitesFigures figures) {
         guest.awaitWriting();
         long millis = lab.lasting(40, figures);
         Waiting.pause(millis / 8);
-        long before = processorMillis();
+        long before = nativeMillis();
         Waiting.pause(millis / 2);
-        double idle = (processorMillis() - before) * 2.0 / millis;
+        double idle = (nativeMillis() - before) * 2.0 / millis;
 
         SitePlan plan = lab.plan(List.of(guest));
         // The first points also pay for the replica's first snapshot.
@@ -67,14 +73,16 @@ record CostTrials(ReplicationLab lab, SitesFigures figures) {
         plan.awaitPoint();
         long begun = now();
         long bytes = SiteLinks.bytes();
-        before = processorMillis();
+        long java = processorMillis(JAVA);
+        before = nativeMillis();
         int points = 0;
         for (; now() < begun + millis; points++) {
             String last = newest(plan);
             lab.sites().until(() -> !newest(plan).equals(last), () -> "no point follows");
         }
         Cost cost = new Cost(
-                Math.round(processorMillis() - before - idle * (now() - begun)) / points,
+                Math.round(nativeMillis() - before - idle * (now() - begun)) / points,
+                (processorMillis(JAVA) - java) / points,
                 (SiteLinks.bytes() - bytes) / points);
         plan.requireWritesUntil(guest.boot(), begun);
         return cost;
@@ -84,9 +92,14 @@ record CostTrials(ReplicationLab lab, SitesFigures figures) {
         return plan.view(plan.standby()).at("/vms/0/pointAt").asText();
     }
 
-    private long processorMillis() {
+    private long nativeMillis() {
+        return processorMillis("") - processorMillis(JAVA);
+    }
+
+    /** Of the hosts' processes whose command line has this text. */
+    private long processorMillis(String text) {
         return hosts().flatMap(
-                        host -> ProcessTable.find(host.machine().orElseThrow().pidNamespace(), "").stream())
+                        host -> ProcessTable.find(host.machine().orElseThrow().pidNamespace(), text).stream())
                 .mapToLong(process -> ProcessTable.processorMillis(process.pid()))
                 .sum();
     }
