@@ -14,27 +14,29 @@ class LateSiteTest {
         try (TaskWorld world = new TaskWorld(directory)) {
             TwoSites sites = world.sites();
             String vm = sites.replicated(sites.a);
-            for (TaskWorld primary : List.of(sites.a, sites.b)) {
-                late(sites.a, true);
-                world.agents.advance(Duration.ofSeconds(1));
+            switchOver(sites, sites.a, vm, List.of("host1", "host2"));
 
-                String task = primary.must(
-                                "POST", "/recovery-plans/" + vm + "/actions/switch-over", "{'confirm': '" + vm + "'}")
-                        .path("id")
-                        .asText();
-                world.agents.advance(Duration.ofSeconds(5));
-                late(sites.a, false);
-
-                assertThat(primary.ended(task).toString()).contains("\"state\":\"done\"");
-                sites.assertRunsOnlyAt(sites.other(primary), vm);
-                sites.awaitRpo(vm);
-            }
+            // The standby is heard, but its only host with room is late.
+            sites.a.finish("POST", "/hosts/host2/actions/maintenance", "{'enabled': true}");
+            world.agents.advance(Duration.ofSeconds(10));
+            switchOver(sites, sites.b, vm, List.of("host1"));
         }
     }
 
-    private static void late(TaskWorld site, boolean late) {
-        site.get("/hosts")
-                .path("items")
-                .forEach(host -> site.cluster.host(host.path("name").asText()).reportsLate = late);
+    /** @param late hosts of the first site */
+    private static void switchOver(TwoSites sites, TaskWorld primary, String vm, List<String> late) {
+        sites.awaitRpo(vm);
+        late.forEach(host -> sites.a.cluster.host(host).reportsLate = true);
+        primary.agents.advance(Duration.ofSeconds(1));
+
+        String task = primary.must(
+                        "POST", "/recovery-plans/" + vm + "/actions/switch-over", "{'confirm': '" + vm + "'}")
+                .path("id")
+                .asText();
+        primary.agents.advance(Duration.ofSeconds(5));
+        late.forEach(host -> sites.a.cluster.host(host).reportsLate = false);
+
+        assertThat(primary.ended(task).toString()).contains("\"state\":\"done\"");
+        sites.assertRunsOnlyAt(sites.other(primary), vm);
     }
 }
