@@ -26,7 +26,6 @@ import io.holdfast.manager.pki.HostCertificate;
 import io.holdfast.manager.pki.HostCertificates;
 import io.holdfast.manager.pki.ManagerNames;
 import io.holdfast.manager.readiness.HostSights;
-import io.holdfast.manager.store.Ids;
 import io.holdfast.manager.work.SteadyClock;
 import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.CommandResult;
@@ -87,7 +86,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void reached(String hostId, String address) {
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         String facing = clusters.of(id)
                 .map(loop -> loop.state().hosts().get(id))
                 .map(host -> ManagerNames.facing(listen, address, host.managementAddress()))
@@ -118,7 +117,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public @Nullable String refusal(String hostId, Hello hello, String address) {
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         ClusterLoop loop = clusters.of(id).orElse(null);
         io.holdfast.core.health.Hello said = AgentReports.hello(hello, address);
         if (loop == null) {
@@ -156,13 +155,13 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public @Nullable Welcome welcome(String hostId, Hello hello) {
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         return clusters.of(id).map(loop -> configurations.of(loop.state(), id)).orElse(null);
     }
 
     @Override
     public void connected(String hostId, Hello hello) {
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         LOG.info("Agent of {} connected: boot {}, start {}", hostId, hello.getBootId(), hello.getAgentStart());
         calls.connected(hostId, hello.getBootId());
         clusters.of(id)
@@ -171,7 +170,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void reported(String hostId, Report report) {
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         if (report.hasArbiter()) {
             arbiters.seen(id, report.getArbiter());
         }
@@ -206,7 +205,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void sampled(String hostId, UsageSample sample) {
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         clusters.of(id).ifPresent(loop -> performance.sampled(loop.state(), id, sample));
     }
 
@@ -215,7 +214,7 @@ final class AgentRouter implements AgentListener {
         if (calls.resulted(hostId, result) || sessions.resulted(result)) {
             return;
         }
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         CommandRunner to = runner;
         if (to != null) {
             clusters.of(id).ifPresent(loop -> to.resulted(loop, id, result));
@@ -229,7 +228,7 @@ final class AgentRouter implements AgentListener {
 
     @Override
     public void disconnected(String hostId) {
-        HostId id = Ids.HOSTS.of(hostId);
+        HostId id = new HostId(hostId);
         LOG.info("Agent of {} disconnected", hostId);
         sessions.disconnected(hostId);
         vms.forget(id);

@@ -25,11 +25,11 @@ import io.holdfast.core.health.Watchdog;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HostCpu;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
-import io.holdfast.manager.store.Ids;
 import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.Hello;
 import io.holdfast.protocol.agent.Layout;
@@ -190,7 +190,7 @@ public final class AgentReports {
 
     private static LeaseStatus lease(io.holdfast.protocol.agent.LeaseStatus lease) {
         return new LeaseStatus(
-                Ids.DATASTORES.of(lease.getDatastoreId()),
+                new DatastoreId(lease.getDatastoreId()),
                 lease.getGeneration(),
                 lease.getSequence(),
                 lease.getAgeMillis(),
@@ -240,7 +240,7 @@ public final class AgentReports {
 
     private static VmStatus vm(VirtualMachine vm, Map<VmId, Vm> vms) {
         return new VmStatus(
-                Ids.VMS.of(vm.getVmId()),
+                new VmId(vm.getVmId()),
                 vm.getRun(),
                 state(vm),
                 cause(vm),
@@ -316,8 +316,8 @@ public final class AgentReports {
 
     private static LeaseObservation observation(io.holdfast.protocol.agent.LeaseObservation seen) {
         return new LeaseObservation(
-                Ids.DATASTORES.of(seen.getDatastoreId()),
-                Ids.HOSTS.of(seen.getHostId()),
+                new DatastoreId(seen.getDatastoreId()),
+                new HostId(seen.getHostId()),
                 seen.getGeneration(),
                 seen.getSequence(),
                 seen.getUnchangedMillis(),
@@ -330,7 +330,7 @@ public final class AgentReports {
                         : seen.getVmsList().stream()
                                 .filter(vm -> !HandOverMarks.isMark(vm))
                                 .map(vm -> new SlotVm(
-                                        Ids.VMS.of(vm.getVmId()),
+                                        new VmId(vm.getVmId()),
                                         vm.getRun(),
                                         vm.getEnded(),
                                         HandOverMarks.marked(vm, seen.getVmsList()),

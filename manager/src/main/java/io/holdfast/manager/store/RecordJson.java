@@ -64,9 +64,9 @@ public final class RecordJson {
     private static JsonMapper.Builder strict() {
         SimpleModule ids = new SimpleModule("ids");
         id(ids, ClusterId.class, ClusterId::value, ClusterId::new);
-        id(ids, HostId.class, HostId::value, Ids.HOSTS::of);
-        id(ids, VmId.class, VmId::value, Ids.VMS::of);
-        id(ids, DatastoreId.class, DatastoreId::value, Ids.DATASTORES::of);
+        id(ids, HostId.class, HostId::value, HostId::new);
+        id(ids, VmId.class, VmId::value, VmId::new);
+        id(ids, DatastoreId.class, DatastoreId::value, DatastoreId::new);
         id(ids, VolumeId.class, VolumeId::value, VolumeId::new);
         id(ids, SnapshotId.class, SnapshotId::value, SnapshotId::new);
         id(ids, RuleId.class, RuleId::value, RuleId::new);
