@@ -21,6 +21,8 @@ export async function suspend({ person, manager }) {
   await person.press("vmActions POST /vms/{vm}/actions/start", () => person.action("resume"));
   const { run } = await runs(0);
 
+  // The dialog keeps the state that the page had when it was opened.
+  await person.sees(person.text("vm.running"), person.page.locator("main .page-head"));
   await person.action("snapshot");
   await person.tick("suspend.include", person.dialog());
   const taken = await (await person.submit("SnapshotDialog POST /vms/{vm}/snapshots")).json();
