@@ -2186,6 +2186,18 @@ paths:
       responses:
         '202': {description: The snapshot that holds the memory until the VM is resumed; follow its task, content: {application/json: {schema: {$ref: '#/components/schemas/VmSnapshot'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/encrypt:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: encryptVm
+      x-role: operator
+      x-scope: cluster
+      summary: Encrypt the disks and the firmware volume of a VM that is off
+      description: Each plain disk that it writes moves into an encrypted volume on the same datastore. The originals stay until they are deleted.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '202': {description: The VM; follow its task, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/actions/discard-memory:
     parameters: [{$ref: '#/components/parameters/Vm'}]
     post:
@@ -3279,6 +3291,68 @@ paths:
       responses:
         '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
+  /encryption:
+    get:
+      operationId: getEncryption
+      x-role: viewer
+      summary: The state of the keys of encrypted VMs
+      responses:
+        '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /encryption/recovery-key:
+    post:
+      operationId: createRecoveryKey
+      x-role: administrator
+      summary: Make a recovery key
+      description: It is shown this once and never stored. It counts only when it has been sent back.
+      responses:
+        '200': {description: RecoveryKey, content: {application/json: {schema: {$ref: '#/components/schemas/RecoveryKey'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: confirmRecoveryKey
+      x-role: administrator
+      summary: Confirm that a recovery key is saved
+      description: It takes the place of a former one, which older backups still need.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TypedRecoveryKey'}}}}
+      responses:
+        '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /encryption/unlock:
+    post:
+      operationId: unlockKeys
+      x-role: administrator
+      summary: Open locked keys with a recovery key
+      description: For a manager that has started while its key server is away, and for keys that an import or a restore has found.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TypedRecoveryKey'}}}}
+      responses:
+        '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /encryption/rotate:
+    post:
+      operationId: rotateKeys
+      x-role: administrator
+      summary: Wrap all data keys with a new key-encryption key
+      description: VMs keep running. No disk is written.
+      responses:
+        '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /encryption/key-server:
+    put:
+      operationId: putKeyServer
+      x-role: administrator
+      summary: Keep the key-encryption key on a KMIP server
+      description: A server that does not have the present key makes a new one.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewKeyServer'}}}}
+      responses:
+        '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeKeyServer
+      x-role: administrator
+      summary: Go back to a built-in key-encryption key
+      responses:
+        '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /peer-sites:
     get:
       operationId: listPeerSites
@@ -3775,6 +3849,7 @@ components:
         displayName: {type: string, description: 'As people write it; without one, the name'}
         datastore: {$ref: '#/components/schemas/Reference'}
         file: {type: string, description: Its name in the datastore's directory; no other volume ever has it}
+        encrypted: {type: boolean}
         image: {type: boolean, description: 'Only read: a disc, or an image of which disks are made'}
         format: {type: string, enum: [raw, qcow2]}
         sharing: {$ref: '#/components/schemas/Sharing'}
@@ -4295,6 +4370,48 @@ components:
         sharing: {$ref: '#/components/schemas/Sharing'}
         image: {type: boolean, default: false}
         upload: {type: boolean, description: 'Its content is sent afterwards; default: only for an image'}
+        encrypted: {type: boolean, description: 'Default: as what it is copied from, or as the VM whose disk it replaces'}
+    Encryption:
+      type: object
+      required: [state, provider, keys, lockedKeys, neededRecoveryKeys, encryptedVms]
+      properties:
+        state: {type: string, enum: ['off', ready, locked], description: '`off`: no recovery key is saved. `locked`: this manager lacks the key-encryption key, or the key of a VM'}
+        recoveryKeyId: {type: string}
+        recoveryKeySavedAt: {type: string, format: date-time}
+        provider: {type: string, enum: [built-in, kmip]}
+        keyServer: {$ref: '#/components/schemas/KeyServer'}
+        rotatedAt: {type: string, format: date-time, description: When the key-encryption key was made}
+        keys: {type: integer, description: 'Data keys, also those of deleted VMs'}
+        lockedKeys: {type: integer}
+        neededRecoveryKeys: {type: array, items: {type: string}, description: The ids of those that open the locked keys}
+        encryptedVms: {type: integer}
+    KeyServer:
+      type: object
+      required: [addresses, keyId, reachable]
+      properties:
+        addresses: {type: array, items: {type: string}}
+        keyId: {type: string, description: The unique identifier of the key-encryption key on the server}
+        reachable: {type: boolean, description: It gave the key when it was last asked}
+        problem: {type: string}
+    NewKeyServer:
+      type: object
+      required: [addresses, caCertificate, clientCertificate, clientKey]
+      properties:
+        addresses: {type: array, items: {type: string}, description: 'HOST or HOST:PORT of one to four servers that replicate their keys. Default port: 5696'}
+        caCertificate: {type: string, description: PEM}
+        clientCertificate: {type: string, description: PEM}
+        clientKey: {type: string, description: 'PEM, not encrypted'}
+    RecoveryKey:
+      type: object
+      required: [id, recoveryKey]
+      properties:
+        id: {type: string}
+        recoveryKey: {type: string}
+    TypedRecoveryKey:
+      type: object
+      required: [recoveryKey]
+      properties:
+        recoveryKey: {type: string}
     NewDisc:
       type: object
       required: [datastore, volume]
@@ -5941,6 +6058,7 @@ components:
         volume: {type: string, description: LUN number for iSCSI; file name for a shared path}
         sizeBytes: {type: integer}
         readOnly: {type: boolean}
+        encrypted: {type: boolean}
         format: {type: string, enum: [raw, qcow2], description: Found out when the VM was created}
         sharing: {$ref: '#/components/schemas/Sharing'}
         sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it, also those that the caller does not see'}
@@ -5998,6 +6116,8 @@ components:
         notes: {type: string}
         contact: {type: string, description: Whom to ask about it}
         replica: {type: boolean, description: 'It stands for a VM of the peer site, and never starts by itself'}
+        encryption: {type: string, enum: [none, partial, full], description: '`full`: every disk that it writes is encrypted, and so is its firmware volume'}
+        plainOriginals: {type: array, items: {type: string}, description: 'Names of the plain volumes that its encrypted disks have left behind. Absent: none'}
         recoveryPlan: {type: string, description: 'That replicates it. Empty: none does'}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
         cpuShares: {$ref: '#/components/schemas/CpuShares'}
@@ -6491,6 +6611,7 @@ components:
         copyOf: {type: string, description: 'Name or id of another VM: all that is not said is as there. One that runs is copied from a snapshot, which is deleted afterwards. Its writable disks are copied, network cards get new addresses.'}
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}
+        encrypted: {type: boolean, description: 'Its new disks and its firmware volume get a key of their own. Default: as what it is made of'}
         firstDiskBytes: {type: integer, description: 'With `template`: a larger size for the first disk'}
         customization: {$ref: '#/components/schemas/Customization'}
         firmwareDatastore: {type: string, description: 'For the volume with the UEFI variables and the TPM state. Default: that of the first writable disk that is no single iSCSI LUN'}

@@ -19,6 +19,7 @@ import io.holdfast.manager.link.AgentListener;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
+import io.holdfast.manager.link.LateLink;
 import io.holdfast.manager.link.ReportedVms;
 import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.performance.PerformanceHistory;
@@ -45,6 +46,7 @@ final class AgentRouter implements AgentListener {
 
     private final AgentConfigurations configurations;
     private final Clusters clusters;
+    private final LateLink link;
     private final HostCalls calls;
     private final HostSessions sessions;
     private final ArbiterSights arbiters;
@@ -66,7 +68,9 @@ final class AgentRouter implements AgentListener {
             SteadyClock clock,
             HostCertificates certificates,
             PerformanceHistory performance,
-            InetSocketAddress listen) {
+            InetSocketAddress listen,
+            LateLink link) {
+        this.link = link;
         this.listen = listen;
         this.performance = performance;
         this.certificates = certificates;
@@ -164,6 +168,8 @@ final class AgentRouter implements AgentListener {
         HostId id = new HostId(hostId);
         LOG.info("Agent of {} connected: boot {}, start {}", hostId, hello.getBootId(), hello.getAgentStart());
         calls.connected(hostId, hello.getBootId());
+        link.courier().connected(hostId, hello.getKnowsEncryption());
+        clusters.of(id).ifPresent(loop -> link.supplyKeys(loop.state(), id));
         clusters.of(id)
                 .ifPresent(loop -> loop.learn(now -> new Event.HostConnected(now, id, AgentReports.hello(hello, ""))));
     }
@@ -230,6 +236,7 @@ final class AgentRouter implements AgentListener {
     public void disconnected(String hostId) {
         HostId id = new HostId(hostId);
         LOG.info("Agent of {} disconnected", hostId);
+        link.courier().disconnected(hostId);
         sessions.disconnected(hostId);
         vms.forget(id);
         clusters.of(id).ifPresent(loop -> loop.learn(now -> new Event.HostDisconnected(now, id)));

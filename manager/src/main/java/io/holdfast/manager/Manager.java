@@ -23,6 +23,7 @@ import io.holdfast.manager.http.GrantWords;
 import io.holdfast.manager.http.RestServer;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
@@ -180,7 +181,8 @@ public final class Manager implements AutoCloseable {
         arbiters = new ArbiterSights(this::wallMillis);
         ClusterSecret secret = ClusterSecret.read(settings.state().resolve("pki/secrets.key"));
         SecretBox box = SecretBox.openOrCreate(settings.state().resolve("pki/secrets.key"));
-        link = new LateLink(box);
+        DataKeys keys = new DataKeys(ledger, box, this::epoch);
+        link = new LateLink(box, keys);
         CommandSigner signer = new CommandSigner(secret.mailboxSeed());
         configurations = new AgentConfigurations(
                 settings.managerId(),
@@ -240,8 +242,10 @@ public final class Manager implements AutoCloseable {
                 world.clock(),
                 new HostCertificates(ledger, workers),
                 performance,
-                settings.agents());
+                settings.agents(),
+                link);
         router.results(runner);
+        link.courier().refuseTo(router::resulted);
         Leading.Pair pair = world.pair();
         Supplier<SupervisorWatch.Sight> supervisor = pair == null ? () -> SupervisorWatch.NONE : pair.supervisor();
         SetupProgram setup = new SetupProgram(
@@ -316,6 +320,7 @@ public final class Manager implements AutoCloseable {
                 ledger,
                 leadership,
                 box,
+                keys,
                 link,
                 calls,
                 sessions,

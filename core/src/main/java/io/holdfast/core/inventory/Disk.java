@@ -29,6 +29,15 @@ public record Disk(
         return id.equals(FIRMWARE);
     }
 
+    /** Empty: it is not encrypted. */
+    public String keyId() {
+        return KeyId.of(volume);
+    }
+
+    public boolean encrypted() {
+        return !keyId().isEmpty();
+    }
+
     /** Other VMs may write to it too. */
     public boolean shared() {
         return format.shared();

@@ -169,6 +169,21 @@ public record Vm(
         return false;
     }
 
+    /** Of its first encrypted disk; empty: it has none. */
+    public String keyId() {
+        for (Disk disk : disks) {
+            if (disk.encrypted()) {
+                return disk.keyId();
+            }
+        }
+        return "";
+    }
+
+    /** At least one of its disks is. */
+    public boolean encrypted() {
+        return !keyId().isEmpty();
+    }
+
     /** The disks that its guest sees. */
     public List<Disk> guestDisks() {
         return disks.stream()

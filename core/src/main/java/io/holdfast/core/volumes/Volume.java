@@ -3,6 +3,7 @@ package io.holdfast.core.volumes;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import java.util.List;
@@ -72,6 +73,11 @@ public record Volume(
                 implements Source {
             public Copy(DatastoreId datastore, String volume, DiskFormat format) {
                 this(datastore, volume, format, null, null);
+            }
+
+            /** Empty: it is not encrypted. */
+            public String keyId() {
+                return KeyId.of(volume);
             }
 
             /** The same volume as it was at this snapshot. */
@@ -206,6 +212,39 @@ public record Volume(
             case Source.RemoteOverlay remote -> madeOf(new Source.RemoteOverlay(remote.order(), true));
             case null, default -> this;
         };
+    }
+
+    /** Empty: it is not encrypted. */
+    public String keyId() {
+        return KeyId.of(file);
+    }
+
+    public boolean encrypted() {
+        return !keyId().isEmpty();
+    }
+
+    /** This new volume under a key, which changes the name of its file. An empty id changes nothing. */
+    public Volume encryptedWith(String keyId) {
+        String named = keyId.isEmpty() ? file : KeyId.into(file, keyId);
+        return new Volume(
+                id,
+                datastore,
+                name,
+                named,
+                image,
+                format,
+                sizeBytes,
+                stage,
+                sha256,
+                source,
+                template,
+                displayName,
+                lineage);
+    }
+
+    /** What it is being copied or moved from, also under a running guest; null: no other volume. */
+    public Source.@Nullable Copy copiedFrom() {
+        return source instanceof Source.Mirror mirror ? mirror.copy() : original();
     }
 
     /** The disk lies in this volume. */

@@ -6,6 +6,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.HostCalls;
@@ -27,6 +28,7 @@ import java.util.List;
  * @param calls has a host do something, and waits
  * @param sessions streams from and to a host
  * @param box seals secrets
+ * @param keys of encrypted volumes
  * @param routes of all features; read once, when the web server starts
  */
 public record Frame(
@@ -34,6 +36,7 @@ public record Frame(
         Ledger ledger,
         LeadershipView leadership,
         SecretBox box,
+        DataKeys keys,
         AgentLink link,
         HostCalls calls,
         HostSessions sessions,

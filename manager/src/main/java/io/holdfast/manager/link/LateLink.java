@@ -1,5 +1,8 @@
 package io.holdfast.manager.link;
 
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.protocol.agent.ManagerMessage;
 import org.jspecify.annotations.Nullable;
@@ -7,11 +10,24 @@ import org.jspecify.annotations.Nullable;
 /** The agent link before it listens: the loops need a link, and the link needs the loops. */
 public final class LateLink implements AgentLink {
     private final SecretBox box;
+    private final KeyCourier courier;
     private volatile @Nullable AgentLink link;
 
     /** @param box opens the passwords that commands carry */
-    public LateLink(SecretBox box) {
+    public LateLink(SecretBox box, DataKeys keys) {
         this.box = box;
+        courier = new KeyCourier(keys);
+    }
+
+    public KeyCourier courier() {
+        return courier;
+    }
+
+    /** Sends this host the keys of the VMs that live there. */
+    public void supplyKeys(State state, HostId host) {
+        if (link instanceof AgentLink opened) {
+            courier.supply(opened, state, host);
+        }
     }
 
     public void open(AgentLink opened) {
@@ -21,7 +37,7 @@ public final class LateLink implements AgentLink {
     @Override
     public boolean send(String hostId, ManagerMessage message) {
         AgentLink opened = link;
-        return opened != null && opened.send(hostId, DatastoreSecrets.opened(message, box));
+        return opened != null && courier.send(opened, hostId, DatastoreSecrets.opened(message, box));
     }
 
     @Override

@@ -516,7 +516,7 @@ public enum ProblemText implements ProblemKind {
         return filled(english, chinese, language, arguments);
     }
 
-    static String filled(String english, String chinese, Locale language, List<String> arguments) {
+    public static String filled(String english, String chinese, Locale language, List<String> arguments) {
         boolean chineseWanted = Texts.isChinese(language);
         return Sentence.fill(
                 chineseWanted ? chinese : english,

@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -90,7 +91,7 @@ public final class VolumeWorks {
                 new VolumeId(id),
                 datastore,
                 name,
-                stem + "-" + unique + kind,
+                KeyId.without(stem + "-" + unique + kind),
                 image,
                 format,
                 sizeBytes,

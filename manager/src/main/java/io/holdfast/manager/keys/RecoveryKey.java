@@ -1,0 +1,65 @@
+package io.holdfast.manager.keys;
+
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.store.SecretBox;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.Locale;
+
+/** A private key that people keep. Holdfast stores only its public half, which seals keys but opens none. */
+public final class RecoveryKey {
+    private static final String PREFIX = "HFRK1";
+    private static final int CHECK_BYTES = 4;
+    private static final int ID_BYTES = 6;
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+
+    private final byte[] secret;
+    private final String publicKey;
+
+    private RecoveryKey(byte[] secret) {
+        this.secret = secret;
+        publicKey = Wrapping.publicKey(secret);
+    }
+
+    public static RecoveryKey random() {
+        return new RecoveryKey(Wrapping.random());
+    }
+
+    /** Case, blanks and dashes do not count. The refusal never repeats what was typed. */
+    public static RecoveryKey read(String typed) {
+        String text = typed.replaceAll("[\\h\\v-]", "").toUpperCase(Locale.ROOT);
+        if (text.matches(PREFIX + "[0-9A-F]{72}")) {
+            RecoveryKey key = new RecoveryKey(HEX.parseHex(text, PREFIX.length(), text.length() - 2 * CHECK_BYTES));
+            if (text.endsWith(key.check())) {
+                return key;
+            }
+        }
+        throw ProblemException.about("recoveryKey", KeyProblem.RECOVERY_KEY_MISTYPED);
+    }
+
+    /** As people save it. */
+    public String text() {
+        return PREFIX + (HEX.formatHex(secret) + check()).replaceAll(".{6}", "-$0");
+    }
+
+    private String check() {
+        return HEX.formatHex(SecretBox.hmac(secret, "holdfast recovery key"), 0, CHECK_BYTES);
+    }
+
+    /** Tells one recovery key from another, and is no secret. */
+    public String id() {
+        return idOf(publicKey);
+    }
+
+    static String idOf(String publicKey) {
+        return HexFormat.of().formatHex(Wrapping.bytes(publicKey), 0, ID_BYTES);
+    }
+
+    String publicKey() {
+        return publicKey;
+    }
+
+    byte[] shared(String sender, String context) throws GeneralSecurityException {
+        return Wrapping.shared(secret, sender, context);
+    }
+}

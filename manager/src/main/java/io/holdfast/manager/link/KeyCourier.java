@@ -1,0 +1,108 @@
+package io.holdfast.manager.link;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.manager.keys.DataKeys;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.ManagerMessage;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.disk.KeyIds;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Sends a host the keys of the volumes that a command names, right before that command. Every command passes here. So
+ * none can lack its keys, and none reaches an agent that would take an encrypted volume for a plain one.
+ */
+public final class KeyCourier {
+    private final DataKeys keys;
+
+    /** By host: whether the agent that is connected knows encryption. */
+    private final Map<String, Boolean> able = new ConcurrentHashMap<>();
+
+    private volatile BiConsumer<String, CommandResult> refusals = (_, _) -> {};
+
+    KeyCourier(DataKeys keys) {
+        this.keys = keys;
+    }
+
+    /** @param to hears what is answered in the name of an older agent */
+    public void refuseTo(BiConsumer<String, CommandResult> to) {
+        refusals = to;
+    }
+
+    public void connected(String hostId, boolean knowsEncryption) {
+        able.put(hostId, knowsEncryption);
+    }
+
+    public void disconnected(String hostId) {
+        able.remove(hostId);
+    }
+
+    boolean send(AgentLink link, String hostId, ManagerMessage message) {
+        List<String> named = named(message);
+        if (named.isEmpty()) {
+            return link.send(hostId, message);
+        }
+        if (message.getCommand().hasReplicate()) {
+            // It carries site leases too, so nothing may hold it back.
+            boolean _ = give(link, hostId, named);
+            return link.send(hostId, message);
+        }
+        if (Boolean.FALSE.equals(able.get(hostId))) {
+            refusals.accept(
+                    hostId,
+                    CommandResult.newBuilder()
+                            .setOperationId(message.getCommand().getOperationId())
+                            .setOutcome(Outcome.REFUSED)
+                            .setReasonCode("unknown-command")
+                            .setMessage("its agent is too old for encrypted volumes; upgrade it")
+                            .build());
+            return true;
+        }
+        return give(link, hostId, named) && link.send(hostId, message);
+    }
+
+    /** A look at a whole datastore names every volume, and opens none. */
+    private List<String> named(ManagerMessage message) {
+        if (!message.hasCommand()
+                || keys.ids().isEmpty()
+                || message.getCommand().hasStorage()) {
+            return List.of();
+        }
+        return KeyIds.in(message.toByteString().toString(StandardCharsets.ISO_8859_1)).stream()
+                .filter(keys.ids()::contains)
+                .toList();
+    }
+
+    /** The keys of the VMs that live on this host. An agent forgets them when it restarts. */
+    void supply(AgentLink link, State state, HostId host) {
+        if (!keys.ids().isEmpty()) {
+            boolean _ = give(
+                    link,
+                    host.value(),
+                    state.liveOn(host).stream()
+                            .map(state.vms()::get)
+                            .filter(Objects::nonNull)
+                            .flatMap(vm -> vm.disks().stream())
+                            .map(Disk::keyId)
+                            .distinct()
+                            .toList());
+        }
+    }
+
+    /** A locked key is left out: the agent may still have it, and refuses otherwise. */
+    private boolean give(AgentLink link, String hostId, List<String> ids) {
+        ManagerMessage.Builder message = ManagerMessage.newBuilder();
+        ids.forEach(id -> keys.find(id)
+                .ifPresent(secret ->
+                        message.getKeysBuilder().addKeysBuilder().setId(id).setSecret(ByteString.copyFrom(secret))));
+        return able.getOrDefault(hostId, false) && (!message.hasKeys() || link.send(hostId, message.build()));
+    }
+}
