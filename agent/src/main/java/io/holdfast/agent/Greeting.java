@@ -41,6 +41,7 @@ final class Greeting {
                             .setKnowsFirmwareVolumes(true)
                             .setKnowsReplication(true)
                             .setKnowsSharedDisks(true)
+                            .setKnowsEncryption(true)
                             .setKnowsGuestDevices(true))
                     .build();
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package io.holdfast.agent.link;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.protocol.agent.AgentLinkGrpc;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Carried;
@@ -270,6 +271,11 @@ public final class ManagerLink implements Runnable {
                 }
                 case COMMAND -> receiver.commanded(message.getCommand(), ManagerLink.this);
                 case GRANT -> receiver.granted(message.getGrant());
+                case KEYS ->
+                    message.getKeys()
+                            .getKeysList()
+                            .forEach(key ->
+                                    VolumeKeys.add(key.getId(), key.getSecret().toByteArray()));
                 case VM_COPY -> receiver.keep(message.getVmCopy());
                 case CERTIFICATE -> certificate.renew(message.getCertificate()).ifPresent(ManagerLink.this::certified);
                 case AUTHORITIES ->

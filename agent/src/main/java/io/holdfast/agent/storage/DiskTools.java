@@ -1,5 +1,7 @@
 package io.holdfast.agent.storage;
 
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.system.MemoryFolders;
 import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.DiskContent;
@@ -99,16 +101,22 @@ public final class DiskTools {
     }
 
     /** The same beside the guests that write to it. */
-    static long unlockedBytes(String image, StorageDriver driver) throws IOException, InterruptedException {
+    public static long unlockedBytes(String image, StorageDriver driver) throws IOException, InterruptedException {
         return Long.parseLong(
                 found(SIZE, run(List.of("qemu-img", "info", "--force-share", image), LIMIT_SECONDS, driver)));
     }
 
-    /** Gives a tool of QEMU the logins of these datastores, of which at most one is an iSCSI target. */
+    /**
+     * Gives a tool of QEMU the keys of its images, and the logins of these datastores, of which at most one is an iSCSI
+     * target.
+     */
     public static Program withLogins(Program tool, List<StorageDriver> drivers) {
+        // Options follow the tool's first argument, which for qemu-img is the command.
+        int at = Math.max(0, Math.max(tool.indexOf("qemu-img"), tool.indexOf("qemu-nbd"))) + 2;
+        Encryption.giveKeys(tool, at);
         Set<String> given = new HashSet<>();
         for (StorageDriver driver : drivers) {
-            driver.login().filter(login -> given.add(login.toolId())).ifPresent(login -> login.giveTo(tool));
+            driver.login().filter(login -> given.add(login.toolId())).ifPresent(login -> login.giveTo(tool, at));
         }
         return tool;
     }
@@ -130,6 +138,12 @@ public final class DiskTools {
     /** The {@link StorageDriver#node} of a path, for QEMU's driver of files or of devices. */
     public static String node(String driver, Path path) {
         return "{\"driver\":\"" + driver + "\",\"filename\":" + quoted(path.toString()) + "}";
+    }
+
+    /** A stretch of an image, as a raw one. */
+    public static String slice(String image, long offset, long sizeBytes) {
+        return "json:{\"driver\":\"raw\",\"offset\":" + offset + ",\"size\":" + sizeBytes + ",\"file\":"
+                + image.substring("json:".length()) + "}";
     }
 
     public static String quoted(String text) {
@@ -158,16 +172,17 @@ public final class DiskTools {
     }
 
     /** See {@link StorageDriver#content}. */
-    static DiskContent content(String node, boolean boots, StorageDriver driver)
+    static DiskContent content(String volume, String node, boolean boots, StorageDriver driver)
             throws IOException, InterruptedException {
         String said = run(List.of("qemu-img", "info", "json:{\"file\":" + node + "}"), LIMIT_SECONDS, driver);
-        String format = found(FORMAT, said);
+        String found = found(FORMAT, said);
+        String format = Encryption.of(volume) && found.equals("luks") ? "raw" : found;
         DiskContent.Builder content = DiskContent.newBuilder()
                 .setFormat(format)
                 .setSizeBytes(Long.parseLong(found(SIZE, said)))
                 .setOtherFile(found(OTHER_FILE, said));
         if (boots && content.getOtherFile().isEmpty()) {
-            content.setBootRecord(bootRecord(image(format, node), driver));
+            content.setBootRecord(bootRecord(Encryption.image(image(format, node), volume), driver));
         }
         return content.build();
     }
@@ -178,7 +193,7 @@ public final class DiskTools {
     }
 
     public static boolean bootRecord(String image, StorageDriver driver) throws IOException, InterruptedException {
-        Path sector = Files.createTempFile("holdfast-sector", "");
+        Path sector = Files.createTempFile(MemoryFolders.TEMPORARY, "holdfast-sector", "");
         try {
             run(
                     List.of("qemu-img", "dd", "-O", "raw", "bs=" + SECTOR, "count=1", "if=" + image, "of=" + sector),

@@ -47,9 +47,8 @@ public record Login(
                 .add(element("usage").with("type", type).add(element(usageName).text("holdfast-" + uuid)));
     }
 
-    /** The option follows the tool's first argument, which for qemu-img is the command. */
-    void giveTo(Program tool) {
-        int at = Math.max(0, Math.max(tool.indexOf("qemu-img"), tool.indexOf("qemu-nbd"))) + 2;
+    /** @param at the place in the command for its option */
+    void giveTo(Program tool, int at) {
         if (onInput) {
             tool.insert(at, option(Path.of("/proc/self/fd/0"))).input(secret.get());
         } else {

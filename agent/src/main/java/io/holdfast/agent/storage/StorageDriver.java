@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.lease.FoundArea;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.LeaseAreas;
@@ -145,7 +146,8 @@ public interface StorageDriver {
 
     /** A volume for QEMU's tools, opened in this format and never in one that they guess. */
     default String image(String volume, DiskFormat format, String initiator) throws IOException {
-        return DiskTools.image(format == DiskFormat.DISK_QCOW2 ? "qcow2" : "raw", node(volume, initiator));
+        String plain = DiskTools.image(format == DiskFormat.DISK_QCOW2 ? "qcow2" : "raw", node(volume, initiator));
+        return Encryption.image(plain, volume);
     }
 
     /** A volume as it was at a snapshot. It takes no lock: the guest's writes never touch a snapshot's clusters. */
@@ -164,7 +166,7 @@ public interface StorageDriver {
      */
     default DiskContent content(String volume, boolean boots, String initiator)
             throws IOException, InterruptedException {
-        return DiskTools.content(node(volume, initiator), boots, this);
+        return DiskTools.content(volume, node(volume, initiator), boots, this);
     }
 
     /**
@@ -203,7 +205,7 @@ public interface StorageDriver {
 
     /** A disk for a tool that is a part of its run. No write of it may land after the tool's end. */
     default String runImage(Disk disk, Collection<Datastore> all) {
-        return Qcow2.direct("file", file(disk, all));
+        return Encryption.image(Qcow2.direct("file", file(disk, all)), disk.getVolume());
     }
 
     /** What a running QEMU calls a disk; {@link #isOpenAs} compares it. */
@@ -213,7 +215,7 @@ public interface StorageDriver {
 
     /** Whether QEMU's name of something that it has open means the disk with this {@link #openName}. */
     default boolean isOpenAs(String name, String open) {
-        return name.equals(open);
+        return name.equals(Encryption.fileName(open));
     }
 
     /** Whether a disk is smaller than it is to be, and can grow. */

@@ -74,10 +74,10 @@ public interface VolumeStore {
     /** @param known names to look for, where the storage does not keep them whole */
     List<String> names(List<String> known) throws IOException;
 
-    /** Makes an empty, thin draft. */
+    /** Makes an empty, thin draft. One that is raw and encrypted reads as noise, and any other as zeros. */
     void create(String draft, long sizeBytes, DiskFormat format) throws IOException, InterruptedException;
 
-    /** Makes a draft from an image. */
+    /** Makes a plain draft from an image. */
     void copy(Source source, String draft, long sizeBytes, Converter converter)
             throws IOException, InterruptedException;
 

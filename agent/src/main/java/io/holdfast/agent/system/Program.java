@@ -38,7 +38,12 @@ public final class Program {
         void follow(Process process) throws IOException, InterruptedException;
     }
 
-    private record Secret(int at, byte[] content, Function<Path, List<String>> words) {}
+    /** Gives a secret when the program starts. */
+    public interface SecretContent {
+        byte[] get() throws IOException;
+    }
+
+    private record Secret(int at, SecretContent content, Function<Path, List<String>> words) {}
 
     private final List<String> words;
     private final ProcessBuilder builder = new ProcessBuilder();
@@ -67,6 +72,10 @@ public final class Program {
         return words.indexOf(word);
     }
 
+    public List<String> words() {
+        return List.copyOf(words);
+    }
+
     public Program insert(int at, List<String> more) {
         words.addAll(at, more);
         return this;
@@ -78,6 +87,11 @@ public final class Program {
      * @param at the place in the command for the words that name the file
      */
     public Program secret(int at, byte[] content, Function<Path, List<String>> naming) {
+        return secret(at, () -> content, naming);
+    }
+
+    /** The same for a secret that may be missing. */
+    public Program secret(int at, SecretContent content, Function<Path, List<String>> naming) {
         secrets.add(new Secret(at, content, naming));
         return this;
     }
@@ -156,7 +170,7 @@ public final class Program {
         try {
             List<String> command = new ArrayList<>(words);
             for (Secret secret : secrets) {
-                files.add(UnnamedFile.of(secret.content()));
+                files.add(UnnamedFile.of(secret.content().get()));
                 command.addAll(secret.at(), secret.words().apply(files.getLast().path()));
             }
             Process process = builder.command(command).start();

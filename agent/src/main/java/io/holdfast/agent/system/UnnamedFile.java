@@ -15,8 +15,8 @@ import java.nio.file.Path;
  */
 record UnnamedFile(Path path, OutputStream open) implements AutoCloseable {
     static UnnamedFile of(byte[] content) throws IOException {
-        Path name =
-                Files.createTempFile(Path.of("/dev/shm"), "holdfast-key", "").toRealPath();
+        Path name = Files.createTempFile(MemoryFolders.TEMPORARY, "holdfast-key", "")
+                .toRealPath();
         OutputStream open = Files.newOutputStream(name);
         try {
             Path descriptor = descriptor(name);

@@ -16,7 +16,13 @@ final class DiskFile implements Closeable {
 
     private static final int PIECE = 1 << 20;
 
-    private final FileChannel channel;
+    /** Reads as a {@link FileChannel} does. */
+    interface Bytes {
+        int read(ByteBuffer into, long offset) throws IOException;
+    }
+
+    private final Bytes content;
+    private final Closeable open;
     private final long begin;
     private final long size;
     private long tableBytes;
@@ -27,8 +33,18 @@ final class DiskFile implements Closeable {
 
     /** A stretch of a file, as if it were all. */
     DiskFile(Path file, long begin, long size) throws IOException {
-        channel = FileChannel.open(file);
+        FileChannel channel = FileChannel.open(file);
+        content = channel::read;
+        open = channel;
         this.begin = begin;
+        this.size = size;
+    }
+
+    /** Bytes that their owner closes. */
+    DiskFile(Bytes content, long size) {
+        this.content = content;
+        open = () -> {};
+        begin = 0;
         this.size = size;
     }
 
@@ -47,7 +63,7 @@ final class DiskFile implements Closeable {
         need(at, length);
         ByteBuffer bytes = ByteBuffer.allocate(length).order(order);
         while (bytes.hasRemaining()) {
-            if (channel.read(bytes, begin + at + bytes.position()) < 0) {
+            if (content.read(bytes, begin + at + bytes.position()) < 0) {
                 throw IncompleteDisk.cutOff();
             }
         }
@@ -88,6 +104,6 @@ final class DiskFile implements Closeable {
 
     @Override
     public void close() throws IOException {
-        channel.close();
+        open.close();
     }
 }

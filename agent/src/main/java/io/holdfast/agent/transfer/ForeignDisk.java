@@ -23,7 +23,7 @@ final class ForeignDisk {
     private static final int VDI_MARK_AT = 64;
     private static final int BOOT_MARK_AT = 510;
     private static final String VDI_MARK = "\177\020\332\276";
-    private static final String QCOW_MARK = "QFI\373";
+    static final String QCOW_MARK = "QFI\373";
 
     private ForeignDisk() {}
 
@@ -33,7 +33,10 @@ final class ForeignDisk {
      * @throws IncompleteDisk it holds only a part of a disk
      */
     static void adopt(Path file) throws IOException, InterruptedException {
-        String format = format(file);
+        String format;
+        try (DiskFile disk = new DiskFile(file)) {
+            format = format(disk);
+        }
         if (format != null) {
             convert(file, format);
         }
@@ -51,9 +54,14 @@ final class ForeignDisk {
 
     /** Makes this file a QCOW2. The format is QEMU's name, and is never guessed. */
     static void convert(Path file, String format) throws IOException, InterruptedException {
+        replace(file, node(format, DiskTools.node("file", file)));
+    }
+
+    /** QEMU's node that reads another one in this format. */
+    static String node(String format, String file) {
         // Without "backing": null a disk could bring along any file of this host as its parent.
         String backing = format.equals("raw") ? "" : "\"backing\":null,";
-        replace(file, "{\"driver\":\"" + format + "\"," + backing + "\"file\":" + DiskTools.node("file", file) + "}");
+        return "{\"driver\":\"" + format + "\"," + backing + "\"file\":" + file + "}";
     }
 
     /**
@@ -113,37 +121,35 @@ final class ForeignDisk {
      *
      * @throws IncompleteDisk it is cut off, or others hold its contents
      */
-    private static @Nullable String format(Path path) throws IOException {
-        try (DiskFile file = new DiskFile(path)) {
-            if (file.has(0, Vmdk.DESCRIPTOR_MARK)) {
-                throw IncompleteDisk.piece();
-            }
-            // ESXi's two formats for what is written after a snapshot.
-            if (file.has(0, "COWD") || file.has(0, "\276\272\376\312\0\0\0\0")) {
-                throw IncompleteDisk.snapshot();
-            }
-            if (file.has(0, Vmdk.SPARSE_MARK)) {
-                WholeDisk.vmdk(file);
-                return "vmdk";
-            }
-            if (file.has(0, "vhdxfile")) {
-                WholeDisk.vhdx(file);
-                return "vhdx";
-            }
-            if (file.has(0, "conectix")) {
-                WholeDisk.vhd(file);
-                return "vpc";
-            }
-            if (file.has(VDI_MARK_AT, VDI_MARK)) {
-                WholeDisk.vdi(file);
-                return "vdi";
-            }
-            if (file.has(0, QCOW_MARK)) {
-                WholeQcow2.require(file);
-            } else {
-                WholeDisk.raw(file);
-            }
-            return null;
+    static @Nullable String format(DiskFile file) throws IOException {
+        if (file.has(0, Vmdk.DESCRIPTOR_MARK)) {
+            throw IncompleteDisk.piece();
         }
+        // ESXi's two formats for what is written after a snapshot.
+        if (file.has(0, "COWD") || file.has(0, "\276\272\376\312\0\0\0\0")) {
+            throw IncompleteDisk.snapshot();
+        }
+        if (file.has(0, Vmdk.SPARSE_MARK)) {
+            WholeDisk.vmdk(file);
+            return "vmdk";
+        }
+        if (file.has(0, "vhdxfile")) {
+            WholeDisk.vhdx(file);
+            return "vhdx";
+        }
+        if (file.has(0, "conectix")) {
+            WholeDisk.vhd(file);
+            return "vpc";
+        }
+        if (file.has(VDI_MARK_AT, VDI_MARK)) {
+            WholeDisk.vdi(file);
+            return "vdi";
+        }
+        if (file.has(0, QCOW_MARK)) {
+            WholeQcow2.require(file);
+        } else {
+            WholeDisk.raw(file);
+        }
+        return null;
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.agent.transfer;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.system.Confinement;
@@ -40,6 +41,11 @@ final class GuestConversion extends FollowedWork {
 
     @Override
     CommandResult work(String id) throws IOException, InterruptedException {
+        if (asked.getDisksList().stream()
+                .anyMatch(disk -> Encryption.of(disk.getSourceVolume()) || Encryption.of(disk.getFile()))) {
+            throw new IOException(
+                    "virt-v2v works on plain copies of the disks; convert the guest before you encrypt it");
+        }
         // A conversion is tried all the same: its guest may be no Windows.
         tool.check(asked.hasVirtioWin() && asked.getDisksCount() == 0);
         if (asked.getDisksCount() == 0) {

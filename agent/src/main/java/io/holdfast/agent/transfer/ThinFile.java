@@ -1,11 +1,13 @@
 package io.holdfast.agent.transfer;
 
+import io.holdfast.agent.storage.VolumeStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A new file for a disk that arrives. A thin disk is mostly zeros, which become holes. It never fills its storage. */
 final class ThinFile implements Closeable {
@@ -15,13 +17,12 @@ final class ThinFile implements Closeable {
     /** Eight uploads at once cannot use this up between two looks. */
     private static final long SPARE_BYTES = 16 * LOOK_BYTES;
 
-    private final Path path;
     private final FileChannel file;
     private final WriteBehind writer;
-    private long stored;
+    private final VolumeStore.Room room;
 
     ThinFile(Path path) throws IOException {
-        this.path = path;
+        room = room(path);
         file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         writer = new WriteBehind(file);
     }
@@ -30,7 +31,7 @@ final class ThinFile implements Closeable {
         if (zeros(part)) {
             file.position(file.position() + part.remaining());
         } else {
-            requireRoom(part.remaining());
+            room.make(0, part.remaining());
             writer.write(part);
         }
     }
@@ -44,12 +45,16 @@ final class ThinFile implements Closeable {
     }
 
     /** A full datastore pauses every guest there. The conversion needs as much room again as the upload. */
-    private void requireRoom(int more) throws IOException {
-        long before = stored;
-        stored += more;
-        if (stored / LOOK_BYTES != before / LOOK_BYTES && path.toFile().getUsableSpace() < stored + SPARE_BYTES) {
-            throw new IOException("the storage is nearly full, and an upload needs twice its data; make room there");
-        }
+    static VolumeStore.Room room(Path path) {
+        AtomicLong count = new AtomicLong();
+        return (_, more) -> {
+            long stored = count.addAndGet(more);
+            if (stored / LOOK_BYTES != (stored - more) / LOOK_BYTES
+                    && path.toFile().getUsableSpace() < stored + SPARE_BYTES) {
+                throw new IOException(
+                        "the storage is nearly full, and an upload needs twice its data; make room there");
+            }
+        };
     }
 
     private static boolean zeros(ByteBuffer part) {

@@ -8,13 +8,14 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Arrays;
 
-/** Writes a new volume, in large pieces. Zeros are left out, because it reads as zeros already. */
+/** Writes a new volume, in large pieces. Zeros are left out where it reads as zeros already. */
 final class ThinWriter implements AutoCloseable {
     private static final int PIECE = 16 * Nbd.BLOCK;
     private static final byte[] ZEROS = new byte[Nbd.BLOCK];
 
     private final Nbd disk;
     private final VolumeStore.Room room;
+    private final boolean blank;
     private final Arena arena = Arena.ofConfined();
     private final MemorySegment held = arena.allocate(PIECE);
     private long heldAt;
@@ -22,15 +23,18 @@ final class ThinWriter implements AutoCloseable {
     /** Nothing was written behind this. */
     private long end;
 
-    ThinWriter(Nbd disk, VolumeStore.Room room) {
+    /** @param blank the volume reads as zeros */
+    ThinWriter(Nbd disk, VolumeStore.Room room, boolean blank) {
+        this.blank = blank;
         this.disk = disk;
         this.room = room;
     }
 
     void write(long offset, byte[] data, int length) throws IOException {
+        zeroUpTo(offset);
         for (int at = 0; at < length; at += Nbd.BLOCK) {
             int block = Math.min(Nbd.BLOCK, length - at);
-            if (offset + at < end || !Arrays.equals(data, at, at + block, ZEROS, 0, block)) {
+            if (!blank || offset + at < end || !Arrays.equals(data, at, at + block, ZEROS, 0, block)) {
                 if (heldAt + heldBytes != offset + at || heldBytes + block > PIECE) {
                     writeHeld();
                     heldAt = offset + at;
@@ -39,6 +43,12 @@ final class ThinWriter implements AutoCloseable {
                 heldBytes += block;
                 end = Math.max(end, heldAt + heldBytes);
             }
+        }
+    }
+
+    private void zeroUpTo(long offset) throws IOException {
+        while (!blank && end < offset) {
+            write(end, ZEROS, (int) Math.min(ZEROS.length, offset - end));
         }
     }
 
@@ -52,6 +62,7 @@ final class ThinWriter implements AutoCloseable {
 
     /** Returns when all is on stable storage. */
     void finish() throws IOException {
+        zeroUpTo(disk.sizeBytes());
         writeHeld();
         disk.flush();
     }

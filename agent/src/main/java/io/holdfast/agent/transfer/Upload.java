@@ -5,7 +5,11 @@ import static io.holdfast.protocol.disk.Vmdk.SECTOR;
 import com.google.protobuf.ByteString;
 import io.holdfast.agent.backup.Nbd;
 import io.holdfast.agent.backup.OpenImage;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.storage.directory.Spool;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.CommandResult;
@@ -41,8 +45,10 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
             in.unread(first);
             boolean straight =
                     asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0 && Nbd.installed();
-            // In a directory, a file that is stored is the volume already.
-            boolean spooled = Drivers.of(asked.getDatastore()).directory().isEmpty();
+            boolean encrypted = Encryption.of(asked.getFile());
+            // In a directory, a plain file that is stored is the volume already.
+            boolean spooled =
+                    encrypted || Drivers.of(asked.getDatastore()).directory().isEmpty();
             if (straight && (asked.getRawDisk() || (spooled && ForeignDisk.plainlyRaw(first)))) {
                 return fill(Math.ceilDiv(asked.getSizeBytes(), SECTOR) * SECTOR, checked, disk -> pour(in, disk));
             }
@@ -50,7 +56,7 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
                 VmdkStream stream = new VmdkStream(in);
                 return fill(stream.sizeBytes(), checked, stream::copyTo);
             }
-            return store(in, checked);
+            return encrypted ? storeEncrypted(in, checked) : store(in, checked);
         } catch (IncompleteDisk e) {
             return Results.refused(id, e.code(), String.valueOf(e.getMessage()));
         } catch (IOException | IllegalArgumentException e) {
@@ -61,7 +67,7 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
         }
     }
 
-    private static void pour(InputStream in, VmdkStream.Target disk) throws IOException {
+    static void pour(InputStream in, VmdkStream.Target disk) throws IOException {
         byte[] piece = new byte[PIECE];
         long offset = 0;
         for (int length = in.readNBytes(piece, 0, PIECE); length > 0; length = in.readNBytes(piece, 0, PIECE)) {
@@ -74,9 +80,9 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
             throws IOException, InterruptedException {
         try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
             draft.create(sizeBytes);
-            draft.write(sizeBytes, (image, room) -> {
+            draft.writeOnly(sizeBytes, (image, room) -> {
                 try (OpenImage open = new OpenImage(image, asked.getDatastore(), true);
-                        ThinWriter writer = new ThinWriter(open.disk(), room)) {
+                        ThinWriter writer = new ThinWriter(open.disk(), room, !draft.inContainer())) {
                     content.copyTo(writer::write);
                     writer.finish();
                 }
@@ -97,6 +103,29 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
             CONVERSIONS.acquire();
             try {
                 makeUsable(draft.path());
+                return draft.finish(id).setToken(sha256).build();
+            } finally {
+                CONVERSIONS.release();
+            }
+        }
+    }
+
+    private CommandResult storeEncrypted(InputStream in, CheckedUpload checked)
+            throws IOException, InterruptedException {
+        if (asked.getPacking() != Packing.PACKING_NONE || asked.getExtentBytesCount() > 0) {
+            throw new IOException("a packed file or a split VMDK would lie on the storage in plain text;"
+                    + " unpack it, or convert it to one file, and upload that");
+        }
+        try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
+            String image = new EncryptedScratch(draft.scratch(asked.getSizeBytes()), asked).store(in);
+            ByteString sha256 = checked.verify();
+            CONVERSIONS.acquire();
+            try {
+                draft.copy(
+                        new VolumeStore.Source(image),
+                        DiskTools.virtualBytes(image),
+                        Spool.converter(Drivers.of(asked.getDatastore())),
+                        _ -> {});
                 return draft.finish(id).setToken(sha256).build();
             } finally {
                 CONVERSIONS.release();

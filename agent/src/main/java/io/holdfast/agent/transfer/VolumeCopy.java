@@ -1,5 +1,6 @@
 package io.holdfast.agent.transfer;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.storage.VolumeStore;
@@ -52,7 +53,7 @@ public final class VolumeCopy extends FollowedWork {
     private FirmwareContent firmwareAtSnapshot() throws IOException {
         VolumeStore.Source source = volumes.snapshot(asked.getSourceDatastore(), asked.getSnapshot());
         return FirmwareVolume.withFile(raw -> {
-            // The host's temporary folder may lie in memory, which takes no direct writes.
+            // The file lies in memory, which takes no direct writes.
             List<String> output = List.of("-t", "writeback", "-O", "raw");
             convert(source.between(output, raw.toString()), _ -> {}, asked.getSourceDatastore());
             return FirmwareImage.newest(raw).content();
@@ -61,6 +62,10 @@ public final class VolumeCopy extends FollowedWork {
 
     /** Only the newest state is copied: a copy with a new TPM must hold no key of the original's. */
     private CommandResult firmware(String id) throws IOException {
+        String original = asked.hasSnapshot()
+                ? asked.getSnapshot().getVolume()
+                : asked.getFirmware().getVolume();
+        VolumeFiles.requireNoDecryption(Encryption.of(original), asked.getFile());
         FirmwareContent content = asked.hasSnapshot()
                 ? firmwareAtSnapshot()
                 : volumes.firmware(asked.getSourceDatastore(), asked.getFirmware());

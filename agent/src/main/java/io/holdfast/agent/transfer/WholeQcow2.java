@@ -66,6 +66,17 @@ final class WholeQcow2 {
         }
     }
 
+    /** Throws unless QEMU would read this file alone, and without a key. */
+    static void requireSelfContained(DiskFile file) throws IOException {
+        ByteBuffer header = file.read(0, 80, BIG_ENDIAN);
+        if (header.getInt(4) >= 3 && (header.getLong(72) & DATA_FILE) != 0) {
+            throw new IOException("it needs another file for its data; convert it to a QCOW2 without one");
+        }
+        if (header.getInt(32) != 0) {
+            throw new IOException("it is encrypted already; upload the plain disk");
+        }
+    }
+
     private static long unsigned(ByteBuffer bytes, int at) {
         return Integer.toUnsignedLong(bytes.getInt(at));
     }

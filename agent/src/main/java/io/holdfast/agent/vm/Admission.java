@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.StrangerWatch;
@@ -11,6 +12,7 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.LeaseGeneration;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.disk.KeyIds;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import io.holdfast.protocol.lease.OwnershipRecord;
@@ -80,6 +82,7 @@ public final class Admission {
                             .distinct()
                             .toList(),
                     environment.datastores());
+            prepareKeys(start, localRun);
         } catch (Hypervisor.Failure e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -120,6 +123,25 @@ public final class Admission {
         checkSiteLease(start);
         checkNotEndedElsewhere(localRun);
         return xml;
+    }
+
+    private void prepareKeys(StartVm start, LocalRun localRun) throws Refusal, Hypervisor.Failure, IOException {
+        List<String> keys = start.getDisksList().stream()
+                .map(disk -> KeyIds.of(disk.getVolume()))
+                .filter(key -> !key.isEmpty())
+                .distinct()
+                .toList();
+        for (String key : keys) {
+            try {
+                VolumeKeys.require(key);
+            } catch (IOException missing) {
+                throw new Refusal("no-key", String.valueOf(missing.getMessage()));
+            }
+            StorageLogin.tellKey(parts.hypervisor(), key);
+        }
+        if (!keys.isEmpty()) {
+            new QemuLog(ConsoleLogs.DIRECTORY).keepInMemory(localRun);
+        }
     }
 
     private boolean awaited(LocalRun wanted) {

@@ -2,6 +2,7 @@ package io.holdfast.agent.vm;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.PrivateFiles;
 import io.holdfast.agent.storage.Sharing;
@@ -206,7 +207,8 @@ public final class DomainXml {
         return element("disk")
                 .with("type", source.type())
                 .with("device", lun ? "lun" : "disk")
-                .add(source.xml(), slot.bus() == DiskBus.VIRTIO_BLK ? io.ofBlock(driver) : driver)
+                .add(source.xml().add(Encryption.xml(disk.getVolume())))
+                .add(slot.bus() == DiskBus.VIRTIO_BLK ? io.ofBlock(driver) : driver)
                 .add(
                         Overlays.backingStore(disk),
                         slot.xml(disk),

@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.state.TpmStore;
@@ -43,7 +44,7 @@ final class FirmwareStart {
                     FirmwareVolume.of(volume.get(), datastores).read().content();
             String home = RunFirmware.Home.of(start, volume.get()).json();
             new FirmwareWorkingCopy(start.getVmId(), start.getRun(), home)
-                    .create(atStart(start, saved, incoming), hypervisor);
+                    .create(atStart(start, saved, incoming), encrypted(start), hypervisor);
         }
     }
 
@@ -62,7 +63,13 @@ final class FirmwareStart {
             return FirmwareImage.newest(raw).content();
         });
         new FirmwareWorkingCopy(start.getVmId(), start.getRun(), "")
-                .create(atStart(start, saved, false), parts.hypervisor());
+                .create(atStart(start, saved, false), encrypted(start), parts.hypervisor());
+    }
+
+    private static boolean encrypted(StartVm start) {
+        return start.getDisksList().stream()
+                .anyMatch(disk -> Encryption.of(disk.getVolume())
+                        || Encryption.of(disk.getSnapshot().getVolume()));
     }
 
     private static FirmwareContent atStart(StartVm start, FirmwareContent saved, boolean incoming) throws IOException {
@@ -90,7 +97,7 @@ final class FirmwareStart {
                     store.load(start.getRun()).map(ByteString::copyFrom).orElse(ByteString.EMPTY);
             new FirmwareWorkingCopy(
                             start.getVmId(), start.getRun(), store.folder().toString())
-                    .create(new FirmwareContent(ByteString.EMPTY, tpm), hypervisor);
+                    .create(new FirmwareContent(ByteString.EMPTY, tpm), encrypted(start), hypervisor);
         }
     }
 

@@ -1,11 +1,11 @@
 package io.holdfast.agent.vm;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.system.MemoryFolders;
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
@@ -97,27 +97,22 @@ public record FirmwareVolume(String image, Datastore datastore) {
     }
 
     private String slice(long offset, long size) {
-        JsonObject slice = new JsonObject();
-        slice.addProperty("driver", "raw");
-        slice.addProperty("offset", offset);
-        slice.addProperty("size", size);
-        slice.add("file", JsonParser.parseString(image.substring("json:".length())));
-        return "json:" + slice;
+        return DiskTools.slice(image, offset, size);
     }
 
     /** A raw file on this host, as qemu-img names it. */
     public static String rawImage(Path raw) {
         JsonObject image = new JsonObject();
         image.addProperty("driver", "raw");
-        // The temporary folder may lie in memory, which takes no direct reads before Linux 6.6.
+        // The file lies in memory, which takes no direct reads before Linux 6.6.
         image.addProperty("cache.direct", false);
         image.addProperty("file.filename", raw.toString());
         return "json:" + image;
     }
 
-    /** The file holds a TPM's keys, so it lies in a folder that only root may enter. */
+    /** The file holds a TPM's keys, so it lies in memory, in a folder that only root may enter. */
     public static <T> T withFile(FileWork<T> work) throws IOException {
-        Path folder = Files.createTempDirectory("holdfast-firmware");
+        Path folder = Files.createTempDirectory(MemoryFolders.TEMPORARY, "holdfast-firmware");
         try {
             return work.on(folder.resolve("raw"));
         } catch (InterruptedException e) {

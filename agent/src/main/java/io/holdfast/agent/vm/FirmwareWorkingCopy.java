@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.TpmStore;
+import io.holdfast.agent.system.MemoryFolders;
 import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,7 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
     /** A TPM of libtpms holds less than 200 KiB, and OVMF's variables have 528 KiB. */
     private static final int LARGEST_BYTES = 1 << 20;
 
+    private static final long FOLDER_BYTES = 8 << 20;
     private static final long FORMER_DOMAIN_NANOS = 10_000_000_000L;
     private static final long POLL_MILLIS = 50;
     private static final int STEADY_TRIES = 5;
@@ -42,10 +44,14 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
         return folder(vmId).resolve("variables.fd");
     }
 
-    /** Lays the files out for a run that owns its disks and has no process yet. */
-    void create(FirmwareContent content, Hypervisor hypervisor) throws IOException {
+    /**
+     * Lays the files out for a run that owns its disks and has no process yet.
+     *
+     * @param inMemory the VM is encrypted, so they must not reach the disk of the host
+     */
+    void create(FirmwareContent content, boolean inMemory, Hypervisor hypervisor) throws IOException {
         awaitNoDomain(hypervisor, DomainXml.uuid(vmId));
-        write(this, content);
+        write(this, content, inMemory);
     }
 
     /** Until libvirt has cleared up after a former run, that run's swtpm may write the copy, and libvirt delete it. */
@@ -68,10 +74,14 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
     }
 
     /** Libvirt hands the files to the users of QEMU and swtpm. Without a TPM's state, it has a new TPM made. */
-    private static synchronized void write(FirmwareWorkingCopy copy, FirmwareContent content) throws IOException {
+    private static synchronized void write(FirmwareWorkingCopy copy, FirmwareContent content, boolean inMemory)
+            throws IOException {
         Path folder = folder(copy.vmId);
-        TpmStore.deleteTree(folder);
+        remove(folder);
         Files.createDirectories(folder);
+        if (inMemory) {
+            MemoryFolders.mount(folder, FOLDER_BYTES);
+        }
         for (Path passage : List.of(ROOT, folder)) {
             Files.setPosixFilePermissions(passage, PosixFilePermissions.fromString("rwx--x--x"));
         }
@@ -118,14 +128,22 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
         }
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(ROOT, Files::isDirectory)) {
             for (Path folder : folders) {
-                if (in(folder)
-                        .filter(copy -> copy.run <= journal.highestEnded(copy.vmId)
-                                && localRuns.find(copy.vmId).isEmpty())
-                        .isPresent()) {
-                    TpmStore.deleteTree(folder);
+                FirmwareWorkingCopy copy = in(folder).orElse(null);
+                // After a live migration libvirt deletes the note too, but it can't remove a mount point.
+                boolean ended = copy == null
+                        ? MemoryFolders.mounted(folder)
+                        : copy.run <= journal.highestEnded(copy.vmId)
+                                && localRuns.find(copy.vmId).isEmpty();
+                if (ended) {
+                    remove(folder);
                 }
             }
         }
+    }
+
+    private static void remove(Path folder) throws IOException {
+        MemoryFolders.unmount(folder);
+        TpmStore.deleteTree(folder);
     }
 
     /** The whole state, for swtpm replaces the file by renaming. */

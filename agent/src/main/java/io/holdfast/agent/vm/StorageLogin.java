@@ -1,17 +1,21 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Login;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.protocol.agent.Datastore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** Hands the {@link Login}s of datastores to libvirt and to QEMU's tools. */
+/** Hands the {@link Login}s of datastores and the keys of volumes to libvirt and to QEMU's tools. */
 public final class StorageLogin {
     private StorageLogin() {}
 
@@ -23,6 +27,19 @@ public final class StorageLogin {
             if (login != null) {
                 hypervisor.setSecret(
                         login.definition().toString(), login.secret().get());
+            }
+        }
+    }
+
+    /** The same for the key of this volume, if it has one. */
+    public static void tellKey(Hypervisor hypervisor, String volume) throws Hypervisor.Failure {
+        if (Encryption.of(volume)) {
+            try {
+                hypervisor.setSecret(
+                        Encryption.secret(volume).toString(),
+                        VolumeKeys.passphrase(volume).getBytes(StandardCharsets.US_ASCII));
+            } catch (IOException missing) {
+                throw new Hypervisor.Failure(String.valueOf(missing.getMessage()), false, false);
             }
         }
     }

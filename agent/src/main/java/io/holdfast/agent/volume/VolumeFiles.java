@@ -1,5 +1,7 @@
 package io.holdfast.agent.volume;
 
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.FirmwareContent;
@@ -79,6 +81,8 @@ public final class VolumeFiles {
         /** Of a shared volume: the file that has yet to be made raw. */
         private @Nullable Path upload;
 
+        private @Nullable Path scratch;
+
         private Draft(Datastore datastore, String file, String name, boolean shared) throws IOException {
             this.shared = shared;
             this.datastore = datastore;
@@ -102,10 +106,27 @@ public final class VolumeFiles {
             return store.inbox(name, sizeBytes);
         }
 
+        /** A file that is removed with the draft, and is no part of it. */
+        public Path scratch(long sizeBytes) throws IOException {
+            scratch = store.inbox(name + "-scratch", sizeBytes);
+            return scratch;
+        }
+
+        /** Whether it lies in a {@link Container}. */
+        public boolean inContainer() {
+            return Encryption.of(file) && format() != DiskFormat.DISK_QCOW2;
+        }
+
+        private Container container(long sizeBytes, DiskFormat format) throws IOException {
+            return new Container(
+                    inspection.image(datastore, name, format), Sharing.volumeBytes(sizeBytes), Drivers.of(datastore));
+        }
+
         /** @param giveUp ends the converter, when the datastore is about to run full */
         public void copy(
                 VolumeStore.Source source, long sizeBytes, VolumeStore.Converter converter, Consumer<String> giveUp)
                 throws IOException, InterruptedException {
+            requireNoDecryption(!Encryption.keysIn(source.image()).isEmpty(), file);
             requireRoom(source, sizeBytes);
             copy(source, sizeBytes, arguments -> {
                 if (allocation(datastore) != Allocation.AT_EACH_WRITE) {
@@ -123,7 +144,14 @@ public final class VolumeFiles {
 
         private void copy(VolumeStore.Source source, long sizeBytes, VolumeStore.Converter converter)
                 throws IOException, InterruptedException {
-            if (shared) {
+            if (inContainer()) {
+                create(sizeBytes);
+                converter.convert(source.between(List.of("-n", "-W", "-O", "luks"), image()));
+            } else if (Encryption.of(file)) {
+                create(sizeBytes);
+                store.reserve(source, name, sizeBytes);
+                converter.convert(source.between(List.of("-n", "--target-is-zero", "-O", "qcow2"), image()));
+            } else if (shared) {
                 create(sizeBytes);
                 converter.convert(source.between(List.of("-n", "--target-is-zero", "-O", "raw"), image()));
             } else {
@@ -147,7 +175,9 @@ public final class VolumeFiles {
 
         /** A source is measured only where its whole size would not fit, for that reads all its tables. */
         private void requireRoom(VolumeStore.Source source, long sizeBytes) throws IOException, InterruptedException {
-            if (sizeBytes > space.spare()) {
+            if (inContainer()) {
+                space.require(sizeBytes);
+            } else if (sizeBytes > space.spare()) {
                 long unknown = allocation(datastore) == Allocation.AT_EACH_WRITE ? 0 : sizeBytes;
                 space.require(DiskTools.measure(source, sizeBytes).orElse(unknown));
             }
@@ -159,11 +189,29 @@ public final class VolumeFiles {
                 // Thin volumes beside it must still be able to grow.
                 space.require(sizeBytes);
             }
-            store.create(name, sizeBytes, format());
+            create(sizeBytes, format());
         }
 
-        /** Has that empty disk written. */
+        private void create(long sizeBytes, DiskFormat format) throws IOException, InterruptedException {
+            store.create(name, sizeBytes, format);
+            if (Encryption.of(file) && format != DiskFormat.DISK_QCOW2) {
+                container(sizeBytes, format).zeroEnds();
+            }
+        }
+
+        /** Has that empty disk written. What the content leaves out reads as zeros. */
         public void write(long sizeBytes, Content content) throws IOException, InterruptedException {
+            if (inContainer()) {
+                if (!thick()) {
+                    space.require(sizeBytes);
+                }
+                container(sizeBytes, format()).zeroAll();
+            }
+            writeOnly(sizeBytes, content);
+        }
+
+        /** The same for a content that writes the zeros of a container itself. */
+        public void writeOnly(long sizeBytes, Content content) throws IOException, InterruptedException {
             boolean thick = thick();
             VolumeStore.Room room = thick ? (_, _) -> {} : store.room(name, sizeBytes);
             content.write(image(), (offset, length) -> {
@@ -181,6 +229,11 @@ public final class VolumeFiles {
             }
             store.complete(name);
             var content = content(datastore, name, shared);
+            if (Encryption.of(file) && !inContainer()) {
+                // QEMU refuses a plain file that was put at the draft's path.
+                DiskFormat found = content.getFormat().equals("qcow2") ? DiskFormat.DISK_QCOW2 : DiskFormat.DISK_RAW;
+                long _ = DiskTools.unlockedBytes(inspection.image(datastore, name, found), Drivers.of(datastore));
+            }
             require(datastore);
             store.publish(name, file);
             return Results.done(operationId).toBuilder().setDiskContent(content);
@@ -194,7 +247,17 @@ public final class VolumeFiles {
                 if (upload != null) {
                     Files.deleteIfExists(upload);
                 }
+                if (scratch != null) {
+                    Files.deleteIfExists(scratch);
+                }
             }
+        }
+    }
+
+    /** The manager asks for no such copy. This is the line behind its rule. */
+    public static void requireNoDecryption(boolean encryptedSource, String target) throws IOException {
+        if (encryptedSource && !Encryption.of(target)) {
+            throw new IOException("the copy of an encrypted volume must be encrypted too");
         }
     }
 
@@ -295,6 +358,7 @@ public final class VolumeFiles {
     /** @param shared it becomes a raw volume that several VMs may write */
     public Draft draft(Datastore datastore, String file, String operationId, boolean shared) throws IOException {
         String name = checked(datastore, file);
+        VolumeKeys.require(name);
         VolumeStore store = store(datastore);
         if (store.has(name)) {
             throw new IOException("there is a volume " + name + " already");
@@ -420,6 +484,7 @@ public final class VolumeFiles {
     public void makeTarget(
             Datastore datastore, String file, long sizeBytes, String operationId, Disk source, Datastore from)
             throws IOException, InterruptedException {
+        requireNoDecryption(Encryption.of(source.getVolume()), file);
         var original = new VolumeStore.Source(
                 inspection.image(from, source.getVolume(), source.getFormat()), Drivers.of(from));
         blank(datastore, file, sizeBytes, operationId, draft -> {
@@ -441,7 +506,7 @@ public final class VolumeFiles {
                 asked.getDatastore(),
                 asked.getFile(),
                 asked.getSizeBytes(),
-                draft -> draft.store.create(draft.name, asked.getSizeBytes(), asked.getFormat()));
+                draft -> draft.create(asked.getSizeBytes(), asked.getFormat()));
     }
 
     public CommandResult delete(Command command) {

@@ -89,7 +89,7 @@ public record CephDriver(Datastore datastore) implements StorageDriver {
             image.checkFree();
             return DiskContent.newBuilder()
                     .setFormat("raw")
-                    .setSizeBytes(image.sizeBytes())
+                    .setSizeBytes(image.diskBytes())
                     .setBootRecord(boots && DiskTools.bootRecord(RbdDisks.image(datastore, volume), this))
                     .build();
         }
@@ -129,7 +129,7 @@ public record CephDriver(Datastore datastore) implements StorageDriver {
     public boolean tooSmall(Disk disk, Collection<Datastore> all) throws IOException {
         try (Rados rados = Rados.connect(datastore.getCeph());
                 RbdImage image = new RbdImage(rados, disk.getVolume())) {
-            return image.sizeBytes() < disk.getSizeBytes();
+            return image.diskBytes() < disk.getSizeBytes();
         }
     }
 
@@ -151,7 +151,7 @@ public record CephDriver(Datastore datastore) implements StorageDriver {
         try (Rados rados = Rados.connect(datastore.getCeph());
                 RbdImage image = new RbdImage(rados, volume)) {
             image.checkShareable();
-            return Sharing.content(image.sizeBytes());
+            return Sharing.content(image.diskBytes());
         }
     }
 

@@ -4,6 +4,7 @@ import static io.holdfast.agent.xml.Xml.element;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Login;
@@ -46,13 +47,13 @@ public final class RbdDisks {
 
     /** The image for a tool that has the login. It is raw, whatever a guest has written there. */
     static String image(Datastore datastore, String name) {
-        return DiskTools.image("raw", node(datastore, name));
+        return Encryption.image(DiskTools.image("raw", node(datastore, name)), name);
     }
 
     static String snapshot(Datastore datastore, String name, String tag) {
         JsonObject file = file(datastore, name);
         file.addProperty("snapshot", tag);
-        return DiskTools.image("raw", file.toString());
+        return Encryption.image(DiskTools.image("raw", file.toString()), name);
     }
 
     static String node(Datastore datastore, String name) {

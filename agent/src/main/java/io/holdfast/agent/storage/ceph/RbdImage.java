@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage.ceph;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.system.Foreign;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -81,6 +82,16 @@ public final class RbdImage implements AutoCloseable {
         }
     }
 
+    /** Writes the first bytes of an image that no guest has yet. */
+    static void writeHeader(Rados rados, String name, byte[] header) throws IOException {
+        try (RbdImage open = new RbdImage(rados, name, "rbd_open");
+                Arena arena = Arena.ofConfined()) {
+            MemorySegment data = arena.allocateFrom(ValueLayout.JAVA_BYTE, header);
+            rados.check("write image " + name, LibCeph.call("rbd_write", open.image, 0L, data.byteSize(), data));
+            rados.check("write image " + name, LibCeph.call("rbd_flush", open.image));
+        }
+    }
+
     /** Fails if the new name is taken. */
     public static void rename(Rados rados, String from, String to) throws IOException {
         rados.check("name image " + to, LibCeph.call("rbd_rename", rados.io(), from, to));
@@ -158,6 +169,11 @@ public final class RbdImage implements AutoCloseable {
 
     public long sizeBytes() throws IOException {
         return number("rbd_get_size");
+    }
+
+    /** What a guest sees of it. */
+    long diskBytes() throws IOException {
+        return sizeBytes() - Encryption.headerBytes(name);
     }
 
     /** Throws if a living client writes to the image, or if its writers could not be found. */

@@ -1,5 +1,8 @@
 package io.holdfast.agent.storage.ceph;
 
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.Luks;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.directory.Spool;
@@ -39,7 +42,11 @@ record RbdVolumes(Datastore datastore) implements Spool.Behind {
             throw new IOException("volumes on Ceph are raw");
         }
         try (Rados rados = connect()) {
-            RbdImage.create(rados, draft, Math.ceilDiv(sizeBytes, SECTOR) * SECTOR, Sharing.shared(format));
+            long bytes = Math.ceilDiv(sizeBytes, SECTOR) * SECTOR + Encryption.headerBytes(draft);
+            RbdImage.create(rados, draft, bytes, Sharing.shared(format));
+            if (Encryption.of(draft)) {
+                RbdImage.writeHeader(rados, draft, Luks.header(VolumeKeys.passphrase(draft)));
+            }
         }
     }
 

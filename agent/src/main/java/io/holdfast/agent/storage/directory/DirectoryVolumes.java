@@ -1,5 +1,9 @@
 package io.holdfast.agent.storage.directory;
 
+import io.holdfast.agent.encryption.EncryptedQcow2;
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.Luks;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.StorageDriver;
@@ -55,13 +59,21 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
 
     @Override
     public void create(String draft, long sizeBytes, DiskFormat format) throws IOException, InterruptedException {
+        Path file = directory.resolve(draft);
+        if (Encryption.of(draft) && format == DiskFormat.DISK_QCOW2) {
+            EncryptedQcow2.create(file, sizeBytes, Qcow2.clusterBytes(sizeBytes), VolumeKeys.passphrase(draft));
+            return;
+        }
         List<String> tool = new ArrayList<>(List.of("qemu-img", "create", "-q"));
         tool.addAll(
                 format == DiskFormat.DISK_QCOW2
                         ? List.of("-f", "qcow2", "-o", clusters(sizeBytes))
                         : List.of("-f", "raw"));
-        tool.addAll(List.of(directory.resolve(draft).toString(), String.valueOf(sizeBytes)));
+        tool.addAll(List.of(file.toString(), String.valueOf(sizeBytes + Encryption.headerBytes(draft))));
         DiskTools.run(tool);
+        if (Encryption.of(draft)) {
+            Luks.format(file, 0, VolumeKeys.passphrase(draft));
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.holdfast.agent.storage.san;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.lease.FileLeaseArea;
 import io.holdfast.agent.lease.FoundArea;
 import io.holdfast.agent.lease.LeaseArea;
@@ -130,12 +131,14 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
 
     @Override
     public String image(String volume, DiskFormat format, String initiator) throws IOException {
-        return Sharing.shared(format) ? raw(volume).image() : StorageDriver.super.image(volume, format, initiator);
+        return Sharing.shared(format)
+                ? Encryption.image(raw(volume).image(), volume)
+                : StorageDriver.super.image(volume, format, initiator);
     }
 
     @Override
     public DiskContent sharedContent(String volume, String initiator) throws IOException {
-        return Sharing.content(raw(volume).sizeBytes());
+        return Sharing.content(raw(volume).sizeBytes() - Encryption.headerBytes(volume));
     }
 
     private RawVolume raw(String volume) throws IOException {
@@ -146,7 +149,7 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
 
     @Override
     public void join(Disk disk, String vmId) throws IOException {
-        long has = raw(disk.getVolume()).sizeBytes();
+        long has = sharedContent(disk.getVolume(), "").getSizeBytes();
         if (has != Sharing.volumeBytes(disk.getSizeBytes())) {
             throw new IOException(
                     "shared volume " + disk.getVolume() + " has " + has + " bytes, and the VM's record says "
@@ -158,7 +161,8 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
     public DiskSource diskSource(Disk disk, Collection<Datastore> all, String initiator) {
         Path device = VolumeGroup.device(datastore, checkedName(disk, all));
         if (disk.getFormat() == DiskFormat.DISK_SHARED) {
-            return new RawVolume(device, Sharing.volumeBytes(disk.getSizeBytes())).source();
+            long bytes = Sharing.volumeBytes(disk.getSizeBytes()) + Encryption.headerBytes(disk.getVolume());
+            return new RawVolume(device, bytes).source();
         }
         if (disk.getFormat() != DiskFormat.DISK_QCOW2) {
             // Beyond its QCOW2, a logical volume holds what deleted volumes have left.
@@ -186,7 +190,7 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
 
     @Override
     public String runImage(Disk disk, Collection<Datastore> all) {
-        return Qcow2.direct("host_device", file(disk, all));
+        return Encryption.image(Qcow2.direct("host_device", file(disk, all)), disk.getVolume());
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.holdfast.agent.storage.san;
 
+import io.holdfast.agent.encryption.EncryptedQcow2;
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.Luks;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.Sharing;
@@ -37,14 +41,23 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
     @Override
     public void create(String draft, long sizeBytes, DiskFormat format) throws IOException, InterruptedException {
         if (format == DiskFormat.DISK_SHARED) {
-            long bytes = Sharing.volumeBytes(sizeBytes);
-            new RawVolume(group.allocate(draft, RawVolume.roomFor(bytes)), bytes).layOut();
+            long bytes = Sharing.volumeBytes(sizeBytes) + Encryption.headerBytes(draft);
+            RawVolume raw = new RawVolume(group.allocate(draft, RawVolume.roomFor(bytes)), bytes);
+            raw.layOut();
+            if (Encryption.of(draft)) {
+                Luks.format(raw.device(), RawVolume.MARGIN_BYTES, VolumeKeys.passphrase(draft));
+            }
             return;
         }
         if (format != DiskFormat.DISK_QCOW2) {
             throw new IOException("volumes on a SAN are QCOW2");
         }
         String device = group.create(draft, sizeBytes).toString();
+        if (Encryption.of(draft)) {
+            EncryptedQcow2.create(
+                    Path.of(device), sizeBytes, Qcow2.clusterBytes(sizeBytes), VolumeKeys.passphrase(draft));
+            return;
+        }
         String clusters = clusters(sizeBytes);
         DiskTools.run(
                 List.of("qemu-img", "create", "-q", "-f", "qcow2", "-o", clusters, device, String.valueOf(sizeBytes)));
@@ -59,7 +72,10 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
     public void reserve(Source source, String draft, long sizeBytes) throws IOException, InterruptedException {
         if (driver.thin()) {
             long whole = tables(sizeBytes) + sizeBytes;
-            group.reserve(draft, DiskTools.measure(source, sizeBytes).orElse(whole), sizeBytes);
+            group.reserve(
+                    draft,
+                    DiskTools.measure(source, sizeBytes).orElse(whole) + Encryption.headerBytes(draft),
+                    sizeBytes);
         }
     }
 
@@ -71,7 +87,7 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
     public Room room(String draft, long sizeBytes) {
         long cluster = Qcow2.clusterBytes(sizeBytes);
         BitSet taken = new BitSet();
-        AtomicLong imageBytes = new AtomicLong(tables(sizeBytes));
+        AtomicLong imageBytes = new AtomicLong(tables(sizeBytes) + Encryption.headerBytes(draft));
         return (offset, length) -> {
             int first = (int) (offset / cluster);
             int end = (int) Math.ceilDiv(offset + length, cluster);
@@ -119,7 +135,7 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
         Path device = group.open(name);
         Optional<RawVolume> raw = RawVolume.on(device);
         long begin = raw.isPresent() ? RawVolume.MARGIN_BYTES : 0;
-        long end = raw.isPresent() ? raw.get().sizeBytes() : VolumeGroup.imageBytes(device);
+        long end = raw.isPresent() ? raw.get().sizeBytes() : VolumeGroup.imageBytes(device, name);
         try (FileChannel volume = FileChannel.open(device)) {
             ByteBuffer piece = ByteBuffer.allocate(PIECE);
             reading.read(end, offset -> {

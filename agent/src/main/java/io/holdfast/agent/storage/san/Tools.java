@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage.san;
 
+import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.system.Program;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -24,6 +25,11 @@ final class Tools {
     static String run(List<String> command, String input) throws IOException {
         return checked(
                 program(command).input(input.getBytes(StandardCharsets.UTF_8)).run());
+    }
+
+    /** The same for qemu-img, whose image may be encrypted. */
+    static String runWithKeys(List<String> command) throws IOException {
+        return checked(DiskTools.withLogins(program(command), List.of()).run());
     }
 
     static Process start(List<String> command) throws IOException {

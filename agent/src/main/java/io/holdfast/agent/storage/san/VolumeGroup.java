@@ -5,6 +5,7 @@ import com.google.gson.JsonParser;
 import io.holdfast.agent.lease.FileLeaseArea;
 import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.disk.KeyIds;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -355,7 +356,7 @@ public final class VolumeGroup {
     /** Gives a thin volume that nobody has open its headroom. Its last guest may have ended while it waited for it. */
     void restoreHeadroom(String volume, long sizeBytes) throws IOException {
         if (thin) {
-            keepAhead(logical(volume), imageBytes(open(volume)), sizeBytes, true);
+            keepAhead(logical(volume), imageBytes(open(volume), volume), sizeBytes, true);
         }
     }
 
@@ -365,7 +366,7 @@ public final class VolumeGroup {
             return;
         }
         Path device = open(volume);
-        JsonObject image = look("info", device);
+        JsonObject image = look("info", device, "");
         int snapshots =
                 image.has("snapshots") ? image.getAsJsonArray("snapshots").size() : 0;
         long size = Math.max(sizeBytes, image.get("virtual-size").getAsLong());
@@ -378,14 +379,20 @@ public final class VolumeGroup {
 
     /** How much of an opened device its QCOW2 takes. What lies beyond is left from other volumes. */
     public static long imageBytes(Path device) throws IOException {
-        return look("check", device).get("image-end-offset").getAsLong();
+        return imageBytes(device, "");
     }
 
-    private static JsonObject look(String verb, Path device) throws IOException {
-        String image = "driver=qcow2,file.driver=host_device,file.cache.direct=on,file.filename=" + device;
+    public static long imageBytes(Path device, String volume) throws IOException {
+        return look("check", device, KeyIds.of(volume)).get("image-end-offset").getAsLong();
+    }
+
+    private static JsonObject look(String verb, Path device, String keyId) throws IOException {
+        String image = "driver=qcow2,file.driver=host_device,file.cache.direct=on,file.filename=" + device
+                + (keyId.isEmpty() ? "" : ",encrypt.key-secret=" + keyId);
         // Exit code 3 means leaked clusters, which every crash leaves.
-        String script = "qemu-img \"$1\" --force-share --output=json --image-opts \"$2\" || [ $? = 3 ]";
-        String said = Tools.run(List.of("sh", "-c", script, "sh", verb, image));
+        String script = "\"$@\" || [ $? = 3 ]";
+        String said = Tools.runWithKeys(List.of(
+                "sh", "-c", script, "sh", "qemu-img", verb, "--force-share", "--output=json", "--image-opts", image));
         return JsonParser.parseString(said.substring(said.indexOf('{'), said.lastIndexOf('}') + 1))
                 .getAsJsonObject();
     }

@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm.live;
 
 import com.google.gson.JsonObject;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.VolumeStore;
@@ -13,6 +14,7 @@ import io.holdfast.agent.vm.RunFirmware;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.agent.vm.live.LiveSnapshots.Inside;
 import io.holdfast.agent.vm.live.LiveSnapshots.Node;
+import io.holdfast.agent.xml.Dom;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disk;
@@ -97,6 +99,12 @@ public final class GuestMemory {
                 throw new IllegalArgumentException("the guest is paused or asleep; let it run first");
             }
             Document live = new Devices(parts).live(run);
+            // QEMU aborts when it writes memory into an encrypted QCOW2, and a plain one must not get it.
+            if (!Dom.elements(live.getDocumentElement(), "encryption").isEmpty()
+                    || asked.getWork().getDisksList().stream().anyMatch(disk -> Encryption.of(disk.getVolume()))) {
+                throw new IllegalArgumentException(
+                        "QEMU can't save the memory of an encrypted VM; take a snapshot without memory");
+            }
             SavedComputer.requireRepeatable(live, asked);
             String cpu = SavedComputer.cpu(live);
             List<Disk> disks = FirmwareVolume.guestDisks(asked.getWork().getDisksList());

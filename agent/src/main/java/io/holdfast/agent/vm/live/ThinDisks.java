@@ -3,6 +3,7 @@ package io.holdfast.agent.vm.live;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.storage.san.VolumeGroup;
 import io.holdfast.agent.storage.san.VolumeGroups;
 import io.holdfast.agent.vm.Hypervisor;
@@ -260,7 +261,7 @@ public final class ThinDisks implements Runnable {
         for (JsonObject node : nodes) {
             if (node.get("drv").getAsString().equals("qcow2")) {
                 sizes.put(
-                        node.get("file").getAsString(),
+                        Encryption.fileName(node.get("file").getAsString()),
                         node.getAsJsonObject("image").get("virtual-size").getAsLong());
             }
         }
