@@ -475,6 +475,52 @@ class CephTest {
         one.done(Command.newBuilder().setFenceSelf(FenceSelf.getDefaultInstance()));
     }
 
+    @Test
+    @Order(8)
+    void anEncryptedDiskGrowsAndGoesBackToItsSnapshot() throws Exception {
+        String key = "hfk000000000000000000c1";
+        Disk disk = DISK.toBuilder().setVolume("secret." + key + ".raw").build();
+        String stored = "rbd export --no-progress vms/" + disk.getVolume();
+        ceph("rbd import --no-progress " + RESOURCES.resolve("guest.bin") + " vms/open");
+        StartVm.Builder vm = two.vm(1).setVmId("secret").setOwnershipIndex(30).setDisks(0, disk);
+        two.manager().sendKey(key, new byte[32]);
+        assertThat(two.done(copy(STORE, "open", disk.getVolume()))
+                        .getDiskContent()
+                        .getSizeBytes())
+                .isEqualTo(1 << 20);
+        two.done(Command.newBuilder().setStartVm(vm.setDisks(0, disk.toBuilder().setSizeBytes(2 << 20))));
+        SnapshotWork.Builder work =
+                snapshot(SnapshotAction.SNAPSHOT_CREATE, "kept").setDisks(0, disk);
+        two.done(Command.newBuilder()
+                .setSnapshotRun(
+                        SnapshotRun.newBuilder().setVmId("secret").setRun(1).setWork(work)));
+        String kept = ceph(stored + "@kept - | cksum");
+        assertThat(kept).as("the disk and its header").endsWith(" " + (4 << 20));
+        await("the guest writes")
+                .atMost(SOON)
+                .until(() -> !ceph(stored + " - | cksum").equals(kept));
+        two.done(Command.newBuilder()
+                .setGrowDisk(GrowDisk.newBuilder()
+                        .setVmId("secret")
+                        .setRun(1)
+                        .setDisk(disk.toBuilder().setSizeBytes(3 << 20))));
+        Command.Builder clone = copy(STORE, "", "clone." + key + ".raw");
+        clone.getCopyVolumeBuilder()
+                .setSizeBytes(2 << 20)
+                .getSnapshotBuilder()
+                .setVolume(disk.getVolume())
+                .setTag("kept");
+        two.done(clone);
+        two.done(Command.newBuilder()
+                .setStopVm(StopVm.newBuilder().setVmId("secret").setRun(1).setForce(true)));
+        two.done(Command.newBuilder()
+                .setWorkOnDisks(WorkOnDisks.newBuilder()
+                        .setVm(vm.setRun(20))
+                        .addWork(work.setAction(SnapshotAction.SNAPSHOT_REVERT))));
+        two.awaitRun(20, run -> run.getEndCause() == EndCause.END_CAUSE_DISKS_DONE);
+        assertThat(ceph(stored + " - | cksum")).isEqualTo(kept);
+    }
+
     private List<String> sharedClients() throws Exception {
         return ceph("rbd status vms/shared | grep -o '10[.][0-9.:/]*'").lines().toList();
     }

@@ -1,6 +1,7 @@
 package io.holdfast.agent.transfer;
 
 import io.holdfast.agent.backup.Nbd;
+import io.holdfast.agent.encryption.Xts;
 import io.holdfast.agent.storage.VolumeStore;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -40,7 +41,10 @@ final class ThinWriter implements AutoCloseable {
                     heldAt = offset + at;
                 }
                 MemorySegment.copy(data, at, held, ValueLayout.JAVA_BYTE, heldBytes, block);
-                heldBytes += block;
+                // A file may end within a sector, and an encrypted volume takes only whole ones.
+                int padding = Math.floorMod(-block, Xts.SECTOR);
+                held.asSlice((long) heldBytes + block, padding).fill((byte) 0);
+                heldBytes += block + padding;
                 end = Math.max(end, heldAt + heldBytes);
             }
         }

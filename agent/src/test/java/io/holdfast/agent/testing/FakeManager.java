@@ -3,6 +3,7 @@ package io.holdfast.agent.testing;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import io.grpc.TlsServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -25,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -240,6 +242,13 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
         synchronized (this) {
             stream.onNext(ManagerMessage.newBuilder().setCommand(command).build());
         }
+    }
+
+    /** Gives the agent a data key. */
+    public synchronized void sendKey(String id, byte[] secret) {
+        ManagerMessage.Builder message = ManagerMessage.newBuilder();
+        message.getKeysBuilder().addKeysBuilder().setId(id).setSecret(ByteString.copyFrom(secret));
+        Objects.requireNonNull(agent, "no agent is linked").onNext(message.build());
     }
 
     /** Ends at once, as a killed process would. */

@@ -3,6 +3,10 @@ package io.holdfast.agent.storage.san;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.agent.encryption.EncryptedQcow2;
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.Luks;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.DiskTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +22,28 @@ class RawVolumeTest {
 
     private static String run(String... command) throws Exception {
         return DiskTools.run(List.of(command), 120);
+    }
+
+    @Test
+    void anEncryptedDiskOnAUsedDeviceIsSound(@TempDir Path folder) throws Exception {
+        String key = "hfk000000000000000000b1";
+        VolumeKeys.add(key, new byte[32]);
+        byte[] former = new byte[(int) RawVolume.roomFor(Luks.HEADER_BYTES + SIZE)];
+        Arrays.fill(former, (byte) 7);
+        Path file = Files.write(folder.resolve("volume"), former);
+        Path device = Path.of(run("losetup", "--find", "--show", file.toString()));
+        try {
+            EncryptedQcow2.create(device, SIZE, 1 << 16, VolumeKeys.passphrase(key));
+            assertThat(VolumeGroup.imageBytes(device, key)).isEqualTo(Luks.HEADER_BYTES + (4 << 16));
+            RawVolume shared = new RawVolume(device, Luks.HEADER_BYTES + SIZE);
+            shared.layOut();
+            Luks.format(device, RawVolume.MARGIN_BYTES, VolumeKeys.passphrase(key));
+            assertThat(DiskTools.virtualBytes(Encryption.image(shared.image(), key)))
+                    .isEqualTo(SIZE);
+            assertThat(RawVolume.on(device)).contains(shared);
+        } finally {
+            run("losetup", "--detach", device.toString());
+        }
     }
 
     @Test
