@@ -23,6 +23,7 @@ export const readinessEn = {
       backup: "Backup",
       "vm-backup": "VM backups",
       "secure-boot": "Secure Boot",
+      encryption: "Encryption",
       stretch: "Sites",
       "recovery-plan": "Recovery plans",
       replication: "Replication",

@@ -23,6 +23,7 @@ export const readinessZh = {
       backup: "备份",
       "vm-backup": "虚拟机备份",
       "secure-boot": "安全启动",
+      encryption: "加密",
       stretch: "站点",
       "recovery-plan": "恢复计划",
       replication: "复制",

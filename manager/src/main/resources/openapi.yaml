@@ -3312,7 +3312,7 @@ paths:
       operationId: confirmRecoveryKey
       x-role: administrator
       summary: Confirm that a recovery key is saved
-      description: It takes the place of a former one, which older backups still need.
+      description: It takes the place of a former one, which older copies of a datastore still need.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TypedRecoveryKey'}}}}
       responses:
         '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
@@ -3322,7 +3322,7 @@ paths:
       operationId: unlockKeys
       x-role: administrator
       summary: Open locked keys with a recovery key
-      description: For a manager that has started while its key server is away, and for keys that an import or a restore has found.
+      description: For a manager that has started while its key server is away, and for keys that the import of a datastore has found.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TypedRecoveryKey'}}}}
       responses:
         '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
@@ -4370,7 +4370,7 @@ components:
         sharing: {$ref: '#/components/schemas/Sharing'}
         image: {type: boolean, default: false}
         upload: {type: boolean, description: 'Its content is sent afterwards; default: only for an image'}
-        encrypted: {type: boolean, description: 'Default: as what it is copied from, or as the VM whose disk it replaces'}
+        encrypted: {type: boolean, description: 'Default: as what it is copied from'}
     Encryption:
       type: object
       required: [state, provider, keys, lockedKeys, neededRecoveryKeys, encryptedVms]
@@ -6536,7 +6536,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, stretch, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, stretch, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, encryption, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:

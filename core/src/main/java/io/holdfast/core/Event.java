@@ -56,6 +56,9 @@ public sealed interface Event {
     /** Ceph has told whether a pool in stretch mode rests on one site. That lasts until the other has caught up. */
     record PoolRead(Now now, DatastoreId datastore, boolean siteLost) implements Event {}
 
+    /** The ids of all keys that VMs of this cluster need, and that this manager can't open now. */
+    record KeysLocked(Now now, List<String> keys) implements Event {}
+
     /** A BMC has told all that is wrong with its host's hardware. */
     record HardwareRead(Now now, HostId host, List<HardwareFault> faults) implements Event {}
 

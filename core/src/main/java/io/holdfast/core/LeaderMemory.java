@@ -44,6 +44,7 @@ import org.pcollections.TreePSet;
  * @param examined leases, as host/datastore, whose holder has shown the slots of all other hosts there
  * @param probes what the probes of services have shown, by service/VM
  * @param leases what this leader has granted, and seen of the hosts' storage legs
+ * @param lockedKeys as {@link Event.KeysLocked} told last
  */
 public record LeaderMemory(
         long lastEventNanos,
@@ -72,9 +73,10 @@ public record LeaderMemory(
         PSortedMap<RunKey, Long> unknownVms,
         PSortedSet<String> examined,
         PSortedMap<String, ProbeSight> probes,
-        LeaseMemory leases) {
+        LeaseMemory leases,
+        PSortedSet<String> lockedKeys) {
     /** A new memory with the suspicions that a warm standby already has. */
-    static LeaderMemory suspecting(Collection<HostId> hosts) {
+    static LeaderMemory suspecting(Collection<HostId> hosts, PSortedSet<String> lockedKeys) {
         return new LeaderMemory(
                 0,
                 true,
@@ -102,7 +104,8 @@ public record LeaderMemory(
                 TreePMap.empty(),
                 TreePSet.empty(),
                 TreePMap.empty(),
-                LeaseMemory.since(0));
+                LeaseMemory.since(0),
+                lockedKeys);
     }
 
     /**

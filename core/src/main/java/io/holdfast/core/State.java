@@ -68,7 +68,8 @@ public final class State {
         this.working = working;
     }
 
-    private static State restore(StoredState stored, PSortedMap<HostId, HostHealth> known) {
+    private static State restore(
+            StoredState stored, PSortedMap<HostId, HostHealth> known, PSortedSet<String> lockedKeys) {
         PSortedMap<HostId, HostHealth> health = TreePMap.empty();
         for (HostId host : stored.hosts().keySet()) {
             health = health.plus(host, known.getOrDefault(host, HostHealth.unknown(host, 0)));
@@ -86,12 +87,12 @@ public final class State {
                 .filter(host -> host.suspicion() != null)
                 .map(HostHealth::host)
                 .toList();
-        return new State(stored, false, 0, health, live, LeaderMemory.suspecting(suspects));
+        return new State(stored, false, 0, health, live, LeaderMemory.suspecting(suspects, lockedKeys));
     }
 
     /** What a manager starts with: the database's content, nothing known of health, not leading. */
     public static State restore(StoredState stored) {
-        return restore(stored, TreePMap.empty());
+        return restore(stored, TreePMap.empty(), TreePSet.empty());
     }
 
     /**
@@ -99,7 +100,7 @@ public final class State {
      * commit. Not leading.
      */
     public State reload(StoredState fromDatabase) {
-        return restore(fromDatabase, health);
+        return restore(fromDatabase, health, working.lockedKeys());
     }
 
     /** All that a step reads besides the stored state. */

@@ -80,6 +80,7 @@ public final class StepDraft extends StepView {
     public PSortedSet<String> examined;
     public PSortedMap<String, ProbeSight> probes;
     public LeaseMemory leases;
+    public PSortedSet<String> lockedKeys;
     final List<Change> changes = new ArrayList<>();
     public final List<Command> commands = new ArrayList<>();
     /** Why a VM waits that is held back by a pause of HA. */
@@ -125,6 +126,7 @@ public final class StepDraft extends StepView {
         examined = state.working.examined();
         probes = state.working.probes();
         leases = state.working.leases();
+        lockedKeys = state.working.lockedKeys();
         leading = leads && !databaseIsOld();
     }
 
@@ -156,7 +158,8 @@ public final class StepDraft extends StepView {
                 unknownVms,
                 examined,
                 probes,
-                leases);
+                leases,
+                lockedKeys);
     }
 
     /**

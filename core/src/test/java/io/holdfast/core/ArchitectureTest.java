@@ -167,6 +167,8 @@ class ArchitectureTest {
                 "ALARM_COPY_FAILED",
                 "ALARM_GUEST_CUSTOMIZATION",
                 "ALARM_DEFINITIONS_STALE",
+                "ALARM_KEYS_LOCKED",
+                "ALARM_KEY_SERVER",
                 "ALARM_ROLE_GIVEN_TO_GROUP",
                 "ALARM_BACKUP_LATE",
                 "ALARM_BACKUP_PIN",

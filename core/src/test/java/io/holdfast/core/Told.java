@@ -179,6 +179,7 @@ final class Told {
                 of.knowsMemory(),
                 knowsTuning,
                 knowsTuning,
+                knowsTuning,
                 knowsTuning);
     }
 

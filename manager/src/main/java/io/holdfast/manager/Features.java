@@ -18,6 +18,8 @@ import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.clusters.ClustersFeature;
 import io.holdfast.manager.datastores.DatastoresFeature;
 import io.holdfast.manager.drills.DrillsFeature;
+import io.holdfast.manager.encryption.EncryptionFeature;
+import io.holdfast.manager.encryption.LockedKeys;
 import io.holdfast.manager.folders.rest.FolderRoutes;
 import io.holdfast.manager.foureyes.FourEyesFeature;
 import io.holdfast.manager.frame.Frame;
@@ -96,6 +98,7 @@ record Features(
         People people,
         AuditTrail audit,
         FailoverRecords records,
+        LockedKeys lockedKeys,
         @Nullable WebCertificate certificate) {
 
     /** @param advertised the addresses that agents dial */
@@ -108,6 +111,7 @@ record Features(
                 PairFeature.add(frame, supervisor, arbiter, healer, setup, leading::handOver, identity.version());
         StorageFollower.add(frame, leading, arbiter);
         RenewalFeature.add(frame, renewal);
+        EncryptionFeature.add(frame, lockedKeys, leading::offer);
         ClustersFeature.add(frame, leading::createCluster);
         CephWatch ceph = DatastoresFeature.add(frame);
         HostsFeature.add(frame, monitor, arbiter, ceph, authority, advertised);

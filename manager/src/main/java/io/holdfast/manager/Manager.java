@@ -10,6 +10,7 @@ import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.arbiter.ArbiterSights;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.OverlayRuns;
+import io.holdfast.manager.encryption.LockedKeys;
 import io.holdfast.manager.engine.BacklogAlarm;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
@@ -264,6 +265,12 @@ public final class Manager implements AutoCloseable {
                 live,
                 state -> configurations.sendAll(state, link));
         leadership = leading.view();
+        LockedKeys lockedKeys = new LockedKeys(keys, clusters, link);
+        if (pair == null) {
+            // Before any host can report.
+            keys.refresh(false);
+            boolean _ = lockedKeys.tell();
+        }
         BackupRecords backups = new BackupRecords(ledger, leadership);
         ImportRecords imports = new ImportRecords(ledger, leadership, box);
         runner.completeStartsBy(
@@ -352,6 +359,7 @@ public final class Manager implements AutoCloseable {
                 people,
                 audit,
                 records,
+                lockedKeys,
                 certificate);
         rest = features.serve(
                 frame,

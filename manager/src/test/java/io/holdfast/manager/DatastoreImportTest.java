@@ -113,7 +113,7 @@ class DatastoreImportTest {
                         .code())
                 .isEqualTo("former-hosts");
         assertThat(area.claimed).isFalse();
-        lost("{\"format\": 2}");
+        lost("{\"format\": 3}");
         assertThat(manager.post("/datastore-imports", IMPORT.formatted("/srv/lost"))
                         .code())
                 .isEqualTo("definitions-unreadable");

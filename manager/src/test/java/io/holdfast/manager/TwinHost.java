@@ -28,11 +28,13 @@ import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.disk.KeyIds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,12 @@ final class TwinHost {
 
     /** Its mounts have failed, so it has never held a lease. */
     volatile boolean unmounted;
+
+    /** It tells that when it connects. */
+    volatile boolean knowsEncryption = true;
+
+    /** The ids of the keys in its memory. */
+    final Set<String> keys = ConcurrentHashMap.newKeySet();
 
     /** It sends no reports, but carries out commands. */
     volatile boolean reportsLate;
@@ -92,6 +100,7 @@ final class TwinHost {
         synchronized (world) {
             powered = false;
             connected.clear();
+            keys.clear();
             runs.powerOff();
             offSinceNanos = world.clock.nanos();
         }
@@ -165,6 +174,7 @@ final class TwinHost {
                     .setKnowsMemory(true)
                     .setKnowsReplication(true)
                     .setKnowsSharedDisks(true)
+                    .setKnowsEncryption(knowsEncryption)
                     .setKnowsTuning(true)
                     .setKnowsLinksAndShares(true)
                     .setKnowsFirmwareVolumes(true)
@@ -288,6 +298,10 @@ final class TwinHost {
             welcomed(message.getWelcome());
             return;
         }
+        if (message.hasKeys()) {
+            message.getKeys().getKeysList().forEach(key -> keys.add(key.getId()));
+            return;
+        }
         if (message.hasVmCopy()) {
             world.findings.copies.put(
                     message.getVmCopy().getVmId(), message.getVmCopy().getSealed());
@@ -311,7 +325,7 @@ final class TwinHost {
                             .setSessionId(command.getOperationId())
                             .build());
         }
-        if (world.refuses.test(command)) {
+        if (world.refuses.test(command) || lacksKey(command)) {
             result.setOutcome(Outcome.REFUSED).setMessage("not now");
         } else {
             carryOut(command, result.setOutcome(world.uncertain.test(command) ? Outcome.FAILED : Outcome.DONE));
@@ -321,6 +335,11 @@ final class TwinHost {
         } else {
             from.resulted(id, result.build());
         }
+    }
+
+    private boolean lacksKey(Command command) {
+        return command.getStartVm().getDisksList().stream()
+                .anyMatch(disk -> !keys.containsAll(KeyIds.in(disk.getVolume())));
     }
 
     private void carryOut(Command command, CommandResult.Builder result) {

@@ -48,6 +48,7 @@ import io.holdfast.core.leadership.OperationId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePSet;
 
 /** The decider. */
 public final class Core {
@@ -125,6 +126,10 @@ public final class Core {
             case Event.PowerRead read -> SuspectProbing.powerRead(turn, read);
             case Event.BmcIdentified read -> BmcIdentity.read(turn, read);
             case Event.HardwareRead read -> FailingHardware.read(turn, read);
+            case Event.KeysLocked locked -> {
+                turn.lockedKeys = TreePSet.from(locked.keys());
+                turn.planDue = true;
+            }
             case Event.PoolRead read -> SiteFailback.poolRead(turn, read);
             case Event.GuestProbed probed -> Services.probed(turn, probed);
             case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);

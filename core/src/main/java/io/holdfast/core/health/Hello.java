@@ -22,6 +22,7 @@ import java.util.Set;
  * @param knowsLinksAndShares it knows disconnected network adapters, CPU shares and reservations
  * @param knowsReplication it sends and receives points, and knows site leases
  * @param knowsSharedDisks it runs VMs with shared disks
+ * @param knowsEncryption it opens encrypted volumes
  */
 public record Hello(
         String bootId,
@@ -43,7 +44,8 @@ public record Hello(
         boolean knowsMemory,
         boolean knowsLinksAndShares,
         boolean knowsReplication,
-        boolean knowsSharedDisks) {
+        boolean knowsSharedDisks,
+        boolean knowsEncryption) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -75,6 +77,7 @@ public record Hello(
                 true,
                 true,
                 Set.of(),
+                true,
                 true,
                 true,
                 true,
@@ -113,7 +116,8 @@ public record Hello(
                 knowsMemory,
                 knowsLinksAndShares,
                 knowsReplication,
-                knowsSharedDisks);
+                knowsSharedDisks,
+                knowsEncryption);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -141,6 +145,7 @@ public record Hello(
                 false,
                 false,
                 Set.of(),
+                false,
                 false,
                 false,
                 false,

@@ -164,6 +164,15 @@ public enum Finding {
     CPU_UNKNOWN(
             "Some hosts have not told their CPU: {0}. See that they are connected, and that their agents are up to date.",
             "部分主机尚未上报 CPU：{0}。请确认这些主机已连接，且代理已更新。"),
+    KEYS_LOCKED(
+            "These virtual machines can't start, because their keys are locked: {0}. Bring the key server back, or type \"holdfast encryption unlock\".",
+            "以下虚拟机的密钥已锁定，无法启动：{0}。请恢复密钥服务器，或执行 \"holdfast encryption unlock\"。"),
+    PARTLY_ENCRYPTED(
+            "These encrypted virtual machines also write to plain disks: {0}. Shut each down, and type \"holdfast vm encrypt\".",
+            "以下加密虚拟机仍在写入未加密的磁盘：{0}。请逐台关机并执行 \"holdfast vm encrypt\"。"),
+    PLAIN_ORIGINALS(
+            "These volumes hold the plain data of disks that are encrypted now: {0}. Delete them: \"holdfast volume delete\".",
+            "以下卷仍保存着已加密磁盘的明文数据：{0}。请删除：\"holdfast volume delete\"。"),
     SHARED_DISK_TOGETHER(
             "Virtual machines that share a disk can fail with one host: {0}. Run them on different hosts, under a strict anti-affinity rule.",
             "共享磁盘的虚拟机可能随同一台主机一起故障：{0}。请让它们在不同主机上运行，并设置强制反亲和规则。"),
@@ -348,6 +357,7 @@ public enum Finding {
     VM_READS_BACKUP(
             "Its disk {0} is still being copied back. Until then it stops when the backup repository, or the vSphere that it comes from, fails.",
             "其磁盘 {0} 仍在拷回中。在此之前，备份仓库或其来源 vSphere 一旦故障，虚拟机就会停顿。"),
+    VM_KEY_LOCKED("It would not be restarted: its key is locked.", "它不会被重启：其密钥已锁定。"),
     VM_NOT_AT_HOME("It would not be restarted: {0}.", "它不会被重启：{0}。"),
     VM_NO_ROOM("No other host could take it: {0}.", "没有其他主机可以接收它：{0}。"),
     VM_UNKNOWN("Nobody has looked yet.", "尚未检查。");

@@ -15,6 +15,7 @@ public enum Topic {
     REPLICATION,
     CPU,
     SECURE_BOOT,
+    ENCRYPTION,
     // Of the manager or of a host
     DISK,
     CERTIFICATE,

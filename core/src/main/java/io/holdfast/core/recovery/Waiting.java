@@ -45,6 +45,7 @@ public record Waiting(Reason reason, List<String> arguments) {
         NOT_AT_HOME(Message.WAIT_NOT_AT_HOME),
         /** The peer site may have taken its plan over. */
         HOME_UNCONFIRMED(Message.WAIT_HOME_UNCONFIRMED),
+        KEY_LOCKED(Message.WAIT_KEY_LOCKED),
         NO_SITE_LEASE(Message.WAIT_NO_SITE_LEASE),
         /** One of its disks is still being made. */
         DISK_UNFINISHED(Message.WAIT_DISK_UNFINISHED),

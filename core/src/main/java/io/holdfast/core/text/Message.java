@@ -327,6 +327,7 @@ public enum Message implements Wording {
             "it is frozen with host {0} and starts when that is back; enable the host to start it elsewhere",
             "随主机 {0} 一起冻结，待主机恢复后启动；如需在其他主机上启动，请启用该主机"),
     WAIT_NOT_AT_HOME("this site is not its primary site", "本站点不是它的主站点"),
+    WAIT_KEY_LOCKED("its key is locked; see \"holdfast encryption show\"", "其密钥已锁定，请查看 \"holdfast encryption show\""),
     WAIT_NO_SITE_LEASE("host {0} does not hold the site lease", "主机 {0} 未持有站点租约"),
     WAIT_HOME_UNCONFIRMED("the peer site may have taken recovery plan {0} over", "对端站点可能已接管恢复计划 {0}"),
     WAIT_ON_STRANGER(
@@ -580,6 +581,14 @@ public enum Message implements Wording {
             ERROR,
             "Datastore {0} has {1} % free space left. When it is full, every guest that writes there is paused. Delete volumes or snapshots, or enlarge it.",
             "数据存储 {0} 仅剩 {1}% 可用空间。写满后，所有在其上写入的虚拟机都会暂停。请删除卷或快照，或扩容。"),
+    ALARM_KEYS_LOCKED(
+            ERROR,
+            "Keys are locked, so HA can't restart the encrypted virtual machines that need them. Running guests go on. Bring the key server back, or type \"holdfast encryption unlock\".",
+            "密钥已锁定，高可用无法重启需要这些密钥的加密虚拟机。运行中的客户机不受影响。请恢复密钥服务器，或执行 \"holdfast encryption unlock\"。"),
+    ALARM_KEY_SERVER(
+            WARNING,
+            "The key server does not give the key-encryption key: {0}. If all managers restart now, the keys are locked. Bring it back.",
+            "密钥服务器未提供密钥加密密钥：{0}。如果此时所有管理节点都重启，密钥将被锁定。请恢复密钥服务器。"),
     ALARM_DEFINITIONS_STALE(
             WARNING,
             "The definitions of virtual machines on datastore {0} are out of date: {1}. An import would miss the latest changes. Remove the reason; Holdfast keeps trying.",

@@ -2,6 +2,19 @@ package io.holdfast.core.text;
 
 /** Words that stand inside a {@link Message} or an answer. They are never an alarm or a line of the timeline. */
 public enum Phrase implements Wording {
+    // Why encryption refuses a request
+    COPY_STAYS_ENCRYPTED("its source is encrypted, so the copy must be too", "源卷已加密，副本也必须加密"),
+    ENCRYPTION_OLD_AGENT("the agent of host {0} is too old. Upgrade it first", "主机 {0} 的代理版本过旧，请先升级"),
+    ENCRYPTION_RUNS("it runs. Shut it down first", "它正在运行，请先关机"),
+    ENCRYPTION_REPLICATED(
+            "its replica would stay plain. Take it out of its recovery plan first", "其容灾副本仍是明文，请先将其移出恢复计划"),
+    ENCRYPTION_MEMORY(
+            "the memory of an encrypted virtual machine can't be saved. Take a snapshot without memory, or shut it down",
+            "无法保存加密虚拟机的内存。请创建不含内存的快照，或将其关机"),
+    ENCRYPTION_DISC(
+            "a CD-ROM drive can't read an encrypted volume. Upload the ISO without encryption",
+            "光驱无法读取加密卷。请上传不加密的 ISO"),
+
     // A sentence from elsewhere, in English and Chinese. Inside another one, only the right language is shown.
     TRANSLATED("{0} (in Chinese: {1})", "{1}（英文：{0}）"),
 

@@ -3,6 +3,8 @@ package io.holdfast.core.volumes;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Vm;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,15 @@ public record Definitions(Storage storage, List<Volume> volumes, List<Machine> m
     public Definitions {
         volumes = List.copyOf(volumes);
         machines = List.copyOf(machines);
+    }
+
+    /** Of all that is encrypted. */
+    public SortedSet<String> keyIds() {
+        SortedSet<String> ids = new TreeSet<>();
+        volumes.forEach(volume -> ids.add(volume.keyId()));
+        machines.forEach(machine -> machine.vm().disks().forEach(disk -> ids.add(disk.keyId())));
+        ids.remove("");
+        return ids;
     }
 
     /**

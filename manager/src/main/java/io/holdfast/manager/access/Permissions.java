@@ -122,6 +122,14 @@ public final class Permissions {
             operator          POST   /recovery-plans/{plan}/actions/test-failover             one
             administrator     POST   /recovery-plans/{plan}/actions/failover                  two
             administrator     POST   /recovery-plans/{plan}/actions/confirm-home              two
+            viewer            GET    /encryption
+            administrator     POST   /encryption/recovery-key                                 one
+            administrator     PUT    /encryption/recovery-key                                 two
+            administrator     POST   /encryption/unlock                                       one
+            administrator     POST   /encryption/rotate                                       one
+            administrator     PUT    /encryption/key-server                                   two
+            administrator     DELETE /encryption/key-server                                   two
+            operator          POST   /vms/{vm}/actions/encrypt                       cluster  one
             viewer            GET    /peer-sites
             administrator     PUT    /peer-sites/{site}                                       one
             administrator     DELETE /peer-sites/{site}                                       one

@@ -19,6 +19,7 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.datastores.StorageLook.Finding;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.StorageRequests;
 import io.holdfast.manager.problem.ProblemException;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,7 @@ record DatastoreImport(
         Clusters clusters,
         ClusterLoop loop,
         HostCalls calls,
+        DataKeys keys,
         LongSupplier nanos,
         BiConsumer<String, Function<State, List<Request>>> store) {
     /** Clients wait a minute. */
@@ -78,6 +81,7 @@ record DatastoreImport(
             List<Definitions.Machine> machines = definitions == null ? List.of() : definitions.machines();
             Set<String> files = files(found.host(), datastore, volumes, machines);
             check(datastore, found, fresh);
+            keys.learn(found.keys());
             Map<String, Long> runs = found.host().claim(datastore, found.seen().getPulse());
             if (fresh) {
                 DatastoreRoutes.prove(calls, loop.state(), datastore);
@@ -89,6 +93,9 @@ record DatastoreImport(
                     .vms(takeVms(datastore, machines, files, runs, start))
                     .otherVolumes(List.copyOf(others(datastore, files)));
             warnOfFirewalls(report);
+            if (definitions != null) {
+                warnOfLockedKeys(report, definitions);
+            }
             Duration expiry =
                     Duration.ofMillis(loop.state().cluster().settings().lease().expiryMillis());
             Duration left = PATIENCE.minusNanos(nanos.getAsLong() - begun);
@@ -99,6 +106,17 @@ record DatastoreImport(
             return new Done(datastore, report);
         } catch (IOException failure) {
             throw StorageRefusals.unreached(asked, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private void warnOfLockedKeys(Api.DatastoreImport report, Definitions definitions) {
+        if (definitions.keyIds().stream().anyMatch(id -> keys.find(id).isEmpty())) {
+            Words locked = Words.fill(
+                    "import-keys-locked",
+                    "The keys of encrypted volumes are locked, so their virtual machines wait. Type \"holdfast encryption unlock\" with the recovery key.",
+                    "加密卷的密钥已锁定，相关虚拟机将等待。请使用恢复密钥执行 \"holdfast encryption unlock\"。");
+            report.warnings(Stream.concat(report.warnings().stream(), Stream.of(locked.text()))
+                    .toList());
         }
     }
 

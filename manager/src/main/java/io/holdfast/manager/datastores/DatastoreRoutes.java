@@ -25,6 +25,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.link.DatastoreProbe;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.SanWatch;
@@ -70,6 +71,7 @@ public final class DatastoreRoutes {
     private final InventoryView view;
     private final HostCalls calls;
     private final SecretBox box;
+    private final DataKeys keys;
     private final CephWatch ceph;
     private final SanWatch san;
     private final StorageLook look;
@@ -82,10 +84,12 @@ public final class DatastoreRoutes {
             InventoryView view,
             HostCalls calls,
             SecretBox box,
+            DataKeys keys,
             CephWatch ceph,
             SanWatch san,
             Workers workers) {
         this.workers = workers;
+        this.keys = keys;
         this.ceph = ceph;
         this.san = san;
         this.clusters = clusters;
@@ -235,6 +239,7 @@ public final class DatastoreRoutes {
                         clusters,
                         loop,
                         calls,
+                        keys,
                         workers::nanos,
                         (cause, requests) -> writes.carryOut(context, loop, cause, requests))
                 .run(look, asked, start);

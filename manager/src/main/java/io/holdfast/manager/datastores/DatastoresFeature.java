@@ -25,6 +25,7 @@ public final class DatastoresFeature {
                         frame.views().inventory(),
                         frame.calls(),
                         frame.box(),
+                        frame.keys(),
                         ceph,
                         san,
                         frame.workers())

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +39,13 @@ final class StorageLook {
          * Holdfast's, and every lease has stood still for so long that no VM can write there any more.
          *
          * @param definitions null: there are none
+         * @param keys that lie with them, sealed for a recovery key
          */
         record Still(
                 StorageRequests host,
                 StorageAnswer seen,
-                @Nullable Definitions definitions) implements Finding {}
+                @Nullable Definitions definitions,
+                List<String> keys) implements Finding {}
     }
 
     private final HostCalls calls;
@@ -91,9 +94,14 @@ final class StorageLook {
                 sights.merge(place, new ImportStandstill(pulse(first), begun), ImportStandstill::then);
         byte[] packed = host.definitions(datastore);
         Definitions definitions = null;
+        List<String> keys = List.of();
         IOException unreadable = null;
         try {
-            definitions = packed.length == 0 ? null : json.read(packed);
+            if (packed.length > 0) {
+                DefinitionsJson.Content content = json.read(packed);
+                definitions = content.definitions();
+                keys = content.keys();
+            }
         } catch (IOException e) {
             unreadable = e;
         }
@@ -113,7 +121,7 @@ final class StorageLook {
                     if (unreadable != null) {
                         throw StorageRefusals.unreadable(datastore, String.valueOf(unreadable.getMessage()));
                     }
-                    return new Finding.Still(host, first, definitions);
+                    return new Finding.Still(host, first, definitions, keys);
                 }
                 case ImportStandstill.Verdict.TooShort(long leftNanos) -> {
                     if (asked - begun >= patience.toNanos()) {

@@ -59,6 +59,8 @@ public final class Stakes {
             entry(
                     "POST /recovery-plans/{plan}/actions/confirm-home",
                     "recovery-plan confirm-home {plan} --confirm {plan}"),
+            entry("PUT /encryption/recovery-key", "encryption confirm-recovery-key"),
+            entry("DELETE /encryption/key-server", "encryption remove-key-server"),
             entry("DELETE /hosts/{host}", "host remove {host}"),
             entry("DELETE /datastores/{datastore}", "datastore remove {datastore}"),
             entry("DELETE /vms/{vm}", "vm delete {vm}"),

@@ -23,6 +23,13 @@ public final class DataKeys {
         ring = new KeyRing(ledger, box, epoch);
     }
 
+    /** Reads the database, if that can hold news. With {@code shared}, another manager may have written to it. */
+    public void refresh(boolean shared) {
+        if (shared || ring.doubtful()) {
+            ring.refresh();
+        }
+    }
+
     /** Refuses unless a new key could be made. */
     public void requireReady() {
         KeySettings _ = ring.ready();
@@ -40,16 +47,6 @@ public final class DataKeys {
         }
     }
 
-    /** Stores a key of the peer site, and gives its id. */
-    public String accept(byte[] secret) {
-        if (secret.length != Wrapping.KEY_BYTES) {
-            throw KeyProblem.KEY_UNREADABLE.refusal();
-        }
-        synchronized (ring) {
-            return find(Wrapping.id(secret)).isPresent() ? Wrapping.id(secret) : store(secret, "", ring.ready());
-        }
-    }
-
     private String store(byte[] secret, String seed, KeySettings settings) {
         String id = Wrapping.id(secret);
         ring.store(Map.of(id, ring.wrapped(secret, seed, settings)));
@@ -58,14 +55,12 @@ public final class DataKeys {
 
     /** Refuses unless this process has that key. An empty id passes. */
     public void require(String id) {
-        if (!id.isEmpty()) {
-            byte[] _ = secret(id);
+        if (!id.isEmpty() && find(id).isEmpty()) {
+            throw seals(id).isEmpty()
+                    ? KeyProblem.KEY_UNKNOWN.refusal(id)
+                    : KeyProblem.KEY_LOCKED.refusal(
+                            id, SealedKey.read(seals(id).getFirst()).recipient());
         }
-    }
-
-    public byte[] secret(String id) {
-        return find(id).orElseThrow(() ->
-                KeyProblem.KEY_LOCKED.refusal(id, SealedKey.read(sealed(id)).recipient()));
     }
 
     /** Empty: it is locked or unknown. Never waits. */
@@ -78,23 +73,12 @@ public final class DataKeys {
         return ring.stored().keySet();
     }
 
-    /** The key for the recovery key, as one word to be kept beside the data. */
-    public String sealed(String id) {
-        return seals(id).stream().findFirst().orElseThrow(() -> KeyProblem.KEY_UNKNOWN.refusal(id));
-    }
-
-    /** The same in each form that may be the right one; none: the key is unknown. */
+    /** The key as it lies beside the data, in each form that may be the right one; none: it is unknown. */
     public List<String> seals(String id) {
         return ring.stored().get(id) instanceof StoredKey key ? key.sealed() : List.of();
     }
 
-    /** Keeps a key that was found beside some data, and gives its id. A new one is locked until it is recovered. */
-    public String learn(String sealed) {
-        learn(List.of(sealed));
-        return SealedKey.read(sealed).id();
-    }
-
-    /** The same for many. */
+    /** Keeps the keys that were found on a datastore. A new one is locked until its recovery key is typed. */
     public void learn(Collection<String> found) {
         if (found.isEmpty()) {
             return;

@@ -21,8 +21,8 @@ public enum KeyProblem implements ProblemKind {
             409, "Recovery key {0} opens no locked key. Use recovery key {1}.", "恢复密钥 {0} 无法解锁任何密钥。请使用恢复密钥 {1}。"),
     NOTHING_LOCKED(
             409,
-            "No key is locked, and {0} is not the recovery key of this manager. Import the datastore or ask for the restore first, and unlock then.",
-            "没有被锁定的密钥，且 {0} 不是本管理节点的恢复密钥。请先导入数据存储或发起恢复，然后再解锁。"),
+            "No key is locked, and {0} is not the recovery key of this manager. Import the datastore first, and unlock then.",
+            "没有被锁定的密钥，且 {0} 不是本管理节点的恢复密钥。请先导入数据存储，然后再解锁。"),
     KEYS_LOCKED(
             409,
             "The keys are locked. Bring the key server back, or type \"holdfast encryption unlock\" with recovery key {0}.",
@@ -43,6 +43,10 @@ public enum KeyProblem implements ProblemKind {
             409,
             "Volume {0} is not made, because no host has written its wrapped key to the datastore. Look at the alarms, and try again.",
             "未创建卷 {0}：没有主机将其封装的密钥写入数据存储。请查看告警后重试。"),
+    KEY_SERVER_ADDRESS(
+            422,
+            "A key server has one to four addresses. Write each like kms.example.com:5696.",
+            "密钥服务器应有一到四个地址，格式如 kms.example.com:5696。"),
     KEY_SERVER_FAILED(
             409,
             "The key server gave no key: {0}. Nothing was changed. Check its address and the certificates.",

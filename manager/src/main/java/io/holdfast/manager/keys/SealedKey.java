@@ -6,8 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A key that only a recovery key opens. It lies beside the data, on datastores and in backups, as one word: the format
- * and these parts, with dots between them.
+ * A key that only a recovery key opens. On a datastore it is one word: the format and these parts, with dots between.
  *
  * @param recipient the id of the recovery key
  * @param sender a public key that was used this once

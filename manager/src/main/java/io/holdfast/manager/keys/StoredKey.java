@@ -3,7 +3,7 @@ package io.holdfast.manager.keys;
 import java.util.List;
 
 /**
- * A data key, as stored. None is ever deleted: a backup may need it.
+ * A data key, as stored. None is ever deleted: a copy of a datastore may need it.
  *
  * @param seed of the request that made it; empty: it was made elsewhere
  * @param kekId under which it is wrapped; empty: it was found beside some data, and nobody has unlocked it yet

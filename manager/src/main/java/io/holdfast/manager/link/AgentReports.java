@@ -81,7 +81,8 @@ public final class AgentReports {
                 hello.getKnowsMemory(),
                 hello.getKnowsLinksAndShares(),
                 hello.getKnowsReplication(),
-                hello.getKnowsSharedDisks());
+                hello.getKnowsSharedDisks(),
+                hello.getKnowsEncryption());
     }
 
     /** A report. */

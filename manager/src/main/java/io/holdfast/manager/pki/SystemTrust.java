@@ -9,8 +9,10 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Collection;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whose signature under a server's certificate counts: that of the authorities of this machine, among them those that
@@ -35,6 +37,14 @@ public final class SystemTrust {
     /** These authorities alone. */
     public static SSLContext context(Collection<? extends Certificate> authorities)
             throws GeneralSecurityException, IOException {
+        return context(authorities, null);
+    }
+
+    /** @param own certificate and key for mutual TLS, as {@link PemKeyStore} makes them; null: none */
+    public static SSLContext context(Collection<? extends Certificate> authorities, @Nullable KeyStore own)
+            throws GeneralSecurityException, IOException {
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(own, new char[0]);
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
         for (Certificate authority : authorities) {
@@ -43,7 +53,7 @@ public final class SystemTrust {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         return context;
     }
 }

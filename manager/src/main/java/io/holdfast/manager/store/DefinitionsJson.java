@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -21,14 +22,28 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class DefinitionsJson {
     private static final int FORMAT = 1;
+
+    /** With encrypted volumes. An older manager must refuse these: it would take them for plain, and drop the keys. */
+    private static final int WITH_KEYS = 2;
     /** Far more than 8192 VMs take; whoever can write to the storage must not exhaust the manager. */
     private static final int MOST_BYTES = 128 << 20;
 
     private final RecordJson json = new RecordJson();
 
-    public byte[] write(Definitions definitions) {
-        ObjectNode all = JsonNodeFactory.instance.objectNode().put("format", FORMAT);
-        all.set("definitions", json.tree(definitions));
+    /** @param keys of the encrypted volumes, sealed for a recovery key */
+    public record Content(Definitions definitions, List<String> keys) {}
+
+    public byte[] write(Content content) {
+        ObjectNode all = JsonNodeFactory.instance
+                .objectNode()
+                .put(
+                        "format",
+                        content.definitions().keyIds().isEmpty()
+                                        && content.keys().isEmpty()
+                                ? FORMAT
+                                : WITH_KEYS);
+        content.keys().forEach(key -> all.withArrayProperty("keys").add(key));
+        all.set("definitions", json.tree(content.definitions()));
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
             out.write(all.toString().getBytes(StandardCharsets.UTF_8));
@@ -39,13 +54,16 @@ public final class DefinitionsJson {
     }
 
     /** @throws IOException with the reason for people */
-    public Definitions read(byte[] packed) throws IOException {
+    public Content read(byte[] packed) throws IOException {
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
             JsonNode all = json.read(new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8), JsonNode.class);
-            if (all.path("format").asInt() != FORMAT) {
+            int format = all.path("format").asInt();
+            if (format != FORMAT && format != WITH_KEYS) {
                 throw new IOException("a newer version wrote them; upgrade this manager");
             }
-            return json.read(all.path("definitions").toString(), Definitions.class);
+            return new Content(
+                    json.read(all.path("definitions").toString(), Definitions.class),
+                    all.path("keys").valueStream().map(JsonNode::asText).toList());
         } catch (UnreadableRecordException unknown) {
             throw new IOException("they are damaged, or a newer version wrote them", unknown);
         }

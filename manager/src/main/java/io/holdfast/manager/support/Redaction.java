@@ -41,6 +41,7 @@ final class Redaction {
             // A webhook's path is its password.
             form("(https?://)(?:[^/\\s\"@]*@)?([^/\\s\"\\\\]+)/[^\\s\"\\\\]+", "$1$2/" + HIDDEN),
             form("(://)[^/\\s\"@]+@", "$1"),
+            form("(?i)HFRK1(?:[ -]?[0-9a-f]{6})+", HIDDEN),
             // Codes of setup, of a pair and of a spare.
             form("\\b[0-9a-f]{16}-[0-9a-f]{32}\\b", HIDDEN));
 

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /** VMs as the interface shows them. */
 public final class VmView {
+    private final EncryptionView encryption = new EncryptionView();
     private final Sightings sightings;
     private final Supplier<FolderTree> folders;
     private final LastSamples samples;
@@ -98,6 +99,8 @@ public final class VmView {
         VmSettings.put(json, vm);
         result.displayName(vm.title())
                 .folder(References.folder(folders.get(), state, vm.folder()))
+                .encryption(EncryptionView.state(vm))
+                .plainOriginals(encryption.plainOriginals(state, vm))
                 .replica(vm.onStandby())
                 .recoveryPlan(state.cluster().homeOf(vm) instanceof Home home ? home.name() : "")
                 .shutdown(shutdown(vm.shutdown()))
@@ -123,6 +126,7 @@ public final class VmView {
                     .volume(disk.volume())
                     .sizeBytes(disk.sizeBytes())
                     .readOnly(disk.readOnly())
+                    .encrypted(disk.encrypted())
                     .format(Sharing.formatCode(disk.format()))
                     .sharing(Texts.code(Sharing.of(disk.format())))
                     .sharedWith(disk.shared() ? partners(state, vm, disk) : null)

@@ -3,6 +3,7 @@ package io.holdfast.manager.vms;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.cpu.CpuAllocation;
+import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -10,6 +11,7 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.IoLimits;
+import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
@@ -22,6 +24,7 @@ import io.holdfast.manager.customization.NewCustomization;
 import io.holdfast.manager.folders.Folder;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
+import io.holdfast.manager.keys.KeyProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.TemplateProblem;
@@ -62,7 +65,10 @@ public final class NewVm {
     private final List<Words> doubts = new ArrayList<>();
     private Map<Belonging, List<String>> ofOriginal = Map.of();
     private @Nullable Customization customization;
-    private final Vm vm;
+    private Vm vm;
+
+    /** Of the new volumes; empty: they are plain. */
+    private String keyId = "";
 
     /** @throws ProblemException a field is wrong, by itself */
     public NewVm(VmId id, Fields fields, State state) {
@@ -82,6 +88,9 @@ public final class NewVm {
                 .displayName(DisplayNames.read(fields, "", name))
                 .folder(folder)
                 .build();
+        if (encrypted(fields)) {
+            useKey(KeyId.PREVIEW);
+        }
     }
 
     /**
@@ -93,6 +102,57 @@ public final class NewVm {
         this.state = state;
         name = present.name();
         vm = present;
+        keyId = present.keyId();
+    }
+
+    /** What is made of something encrypted is encrypted too. */
+    private boolean encrypted(Fields fields) {
+        boolean inherits = vm.encrypted()
+                || copies.stream()
+                        .anyMatch(volume -> volume.original() instanceof Volume.Source.Copy copy
+                                && !copy.keyId().isEmpty());
+        if (fields.flag("encrypted", false)) {
+            if (vm.writableDatastores().isEmpty()) {
+                throw ProblemException.about("encrypted", KeyProblem.ENCRYPT_NO_DISK, name);
+            }
+            for (Disk disk : EncryptedVms.plainDisks(vm)) {
+                if (!files().contains(disk.volume())) {
+                    throw ProblemException.about("encrypted", KeyProblem.DISK_STAYS_PLAIN, disk.volume());
+                }
+            }
+        }
+        return fields.flag("encrypted", inherits) && !files().isEmpty();
+    }
+
+    /** It is good for checks only, until it has had {@link #useKey}. */
+    public boolean needsKey() {
+        return keyId.equals(KeyId.PREVIEW);
+    }
+
+    /** Puts its new volumes under this key. A seed or an answer file stays plain. */
+    public void useKey(String key) {
+        keyId = key;
+        vm = underKey(vm, key);
+        Map<Volume, Map<String, String>> before = new LinkedHashMap<>(made);
+        made.clear();
+        before.forEach((volume, seed) -> made.put(seed.isEmpty() ? volume.encryptedWith(key) : volume, seed));
+        copies.replaceAll(volume -> volume.encryptedWith(key));
+    }
+
+    /** This VM, as a host has seen it, with its new disks under the key. */
+    Vm useKey(String key, Vm seen) {
+        vm = seen;
+        useKey(key);
+        return vm;
+    }
+
+    private Vm underKey(Vm before, String key) {
+        List<String> fresh = files();
+        return before.withDisks(before.disks().stream()
+                .map(disk -> !disk.readOnly() && fresh.contains(disk.volume())
+                        ? disk.withVolume(KeyId.into(disk.volume(), key))
+                        : disk)
+                .toList());
     }
 
     /** For an import, which makes only the guest's disks itself: the firmware volume is made when the VM is there. */
@@ -435,7 +495,8 @@ public final class NewVm {
         DiskFormat there =
                 Objects.requireNonNull(state.datastores().get(datastore)).formatFor(format);
         return VolumeWorks.volume(
-                unique, datastore, VolumeNames.free(state, name, disk, unique), image, there, sizeBytes);
+                        unique, datastore, VolumeNames.free(state, name, disk, unique), image, there, sizeBytes)
+                .encryptedWith(keyId);
     }
 
     /**

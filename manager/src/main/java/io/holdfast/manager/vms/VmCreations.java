@@ -216,7 +216,7 @@ final class VmCreations {
     private void make(SnapshotWorks.Store store, ClusterLoop loop, Made made) {
         if (loop.state().volumes().get(made.volume().id()) instanceof Volume now
                 && now.stage() == Volume.Stage.CREATING) {
-            store.carryOut("FinishVolume", works.make(store, loop, made.volume(), made.seed()));
+            store.carryOut("FinishVolume", works.make(store, loop, now, made.seed()));
         }
     }
 

@@ -135,9 +135,10 @@ public final class VmRoutes {
         Request.AddSnapshot snapshot = asked.snapshot();
         refuse(loop, snapshot == null ? loop.state() : CloneSnapshots.after(loop.state(), snapshot), asked);
         works.requireRoom(loop.state(), asked.copies());
-        Vm vm = look.at(loop.state(), asked.vm(), asked.files());
+        Vm seen = look.at(loop.state(), asked.vm(), asked.files());
         // Only now the sizes of its disks are known.
-        loop.previewLimits(List.of(new Request.AddVm(vm)));
+        loop.previewLimits(List.of(new Request.AddVm(seen)));
+        Vm vm = asked.needsKey() ? asked.useKey(works.keys().create(id.value()), seen) : seen;
         customizer.expect(id, asked.customization());
         if (snapshot == null) {
             creations.add(context, loop, vm, asked);
@@ -154,6 +155,9 @@ public final class VmRoutes {
         State state = loop.state();
         NewVm asked = new NewVm(new VmId(UUID.randomUUID().toString()), fields, state);
         fields.end();
+        if (asked.needsKey()) {
+            works.keys().requireReady();
+        }
         Request.AddSnapshot snapshot = asked.snapshot();
         refuse(loop, snapshot == null ? state : CloneSnapshots.after(state, snapshot), asked);
         List<String> volumes = asked.vm().guestDisks().stream()

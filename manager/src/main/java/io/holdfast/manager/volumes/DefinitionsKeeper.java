@@ -10,15 +10,20 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Definitions;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.keys.DataKeys;
+import io.holdfast.manager.keys.KeyProblem;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.StorageRequests;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.DefinitionsJson;
+import io.holdfast.manager.store.DefinitionsJson.Content;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.StandingAlarms;
+import io.holdfast.manager.work.Worker;
 import io.holdfast.manager.work.Workers;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,8 +32,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +57,14 @@ public final class DefinitionsKeeper {
 
     private static final int FAILURES_TO_ALARM = 6;
 
+    private static final Duration FOR_KEY = Duration.ofSeconds(20);
+
+    private final DataKeys keys;
+
+    /** The ids of the keys that each datastore was last given. */
+    private final Map<DatastoreId, Set<String>> keysThere = new ConcurrentHashMap<>();
+
+    private volatile @Nullable Worker worker;
     private final HostCalls calls;
     private final StandingAlarms alarms;
     private final Workers workers;
@@ -64,7 +80,9 @@ public final class DefinitionsKeeper {
         Definitions strangers;
 
         @Nullable
-        Definitions written;
+        Content written;
+
+        long seenKeys;
 
         List<Object> seen = List.of();
         long notBeforeNanos;
@@ -78,7 +96,8 @@ public final class DefinitionsKeeper {
         }
     }
 
-    public DefinitionsKeeper(HostCalls calls, StandingAlarms alarms, Workers workers) {
+    public DefinitionsKeeper(HostCalls calls, DataKeys keys, StandingAlarms alarms, Workers workers) {
+        this.keys = keys;
         this.workers = workers;
         this.calls = calls;
         this.alarms = alarms;
@@ -87,7 +106,24 @@ public final class DefinitionsKeeper {
     /** Looks until the manager closes. */
     public void start(Clusters clusters) {
         Jobs<DatastoreId> writers = workers.jobs("definitions-write");
-        workers.every("definitions", LOOK, () -> look(clusters.all(), writers));
+        worker = workers.every("definitions", LOOK, () -> look(clusters.all(), writers));
+    }
+
+    /** Whether a host may write this stored volume: if the managers were lost then, its key would not be. */
+    boolean holdsKey(Volume volume) {
+        return !volume.encrypted()
+                || keysThere.getOrDefault(volume.datastore(), Set.of()).contains(volume.keyId());
+    }
+
+    /** Waits until {@link #holdsKey}, or refuses. */
+    void awaitKey(Volume volume) {
+        keys.require(volume.keyId());
+        if (!holdsKey(volume)) {
+            Objects.requireNonNull(worker).wake();
+            if (!calls.awaitThat(() -> holdsKey(volume), FOR_KEY)) {
+                throw KeyProblem.KEY_NOT_KEPT.refusal(volume.name());
+            }
+        }
     }
 
     private void look(Collection<ClusterLoop> loops, Jobs<DatastoreId> writers) {
@@ -108,6 +144,7 @@ public final class DefinitionsKeeper {
             }
         }
         kept.keySet().retainAll(present);
+        keysThere.keySet().retainAll(present);
         alarms.clearExcept(present.stream().map(DatastoreId::value).toList());
     }
 
@@ -131,6 +168,7 @@ public final class DefinitionsKeeper {
         List<Object> sources = sources(state);
         return now - its.notBeforeNanos >= 0
                 && (now - its.checkNanos >= 0
+                        || its.seenKeys != keys.changes()
                         || IntStream.range(0, sources.size()).anyMatch(at -> sources.get(at) != its.seen.get(at)));
     }
 
@@ -184,7 +222,7 @@ public final class DefinitionsKeeper {
         Definitions before = its.strangers;
         if (before == null) {
             byte[] found = host.definitions(datastore);
-            before = found.length == 0 ? DatastoreDefinitions.none(state, datastore) : json.read(found);
+            before = found.length == 0 ? DatastoreDefinitions.none(state, datastore) : learned(json.read(found));
             if (recalled(loop, state, before)) {
                 return;
             }
@@ -192,14 +230,47 @@ public final class DefinitionsKeeper {
         Definitions strangers = DatastoreDefinitions.unknown(state, before);
         its.strangers = strangers;
         long begun = nanos();
-        Definitions now = DatastoreDefinitions.of(state, datastore, strangers);
+        long seenKeys = keys.changes();
+        Definitions definitions = DatastoreDefinitions.of(state, datastore, strangers);
+        Set<String> ids = keyIds(state, definitions);
+        Content now = new Content(
+                definitions, ids.stream().flatMap(id -> keys.seals(id).stream()).toList());
         if (!now.equals(its.written) || begun - its.checkNanos >= 0) {
             byte[] packed = json.write(now);
             its.notBeforeNanos = begun + Math.min(RETRY_NANOS, WORK_SHARE * (nanos() - begun));
+            keysThere.computeIfPresent(
+                    datastore.id(),
+                    (_, former) -> former.stream().filter(ids::contains).collect(Collectors.toSet()));
             host.keep(datastore, packed);
             its.written = now;
             its.checkNanos = begun + CHECK_NANOS;
         }
+        keysThere.put(datastore.id(), ids);
+        its.seenKeys = seenKeys;
         its.seen = sources(state);
+    }
+
+    /** Also of the volumes that are yet to be made, which the definitions leave out. */
+    private Set<String> keyIds(State state, Definitions definitions) {
+        if (keys.ids().isEmpty()) {
+            return Set.of();
+        }
+        Set<String> ids = definitions.keyIds();
+        state.volumes().values().stream()
+                .filter(volume ->
+                        volume.datastore().equals(definitions.storage().id()))
+                .forEach(volume -> ids.add(volume.keyId()));
+        ids.retainAll(keys.ids());
+        return ids;
+    }
+
+    /** The storage may hold the only copy of a key, so that is stored before it is overwritten. */
+    private Definitions learned(Content found) throws IOException {
+        try {
+            keys.learn(found.keys());
+            return found.definitions();
+        } catch (ProblemException later) {
+            throw new IOException(later.getMessage(), later);
+        }
     }
 }

@@ -107,6 +107,7 @@ public final class FirmwareVolumes {
                         Writes.id(context) + "/own",
                         vm.name(),
                         vm.disks().getFirst().datastore())
+                .encryptedWith(vm.keyId())
                 .madeOf(of(vm, false));
         List<Request> both = List.of(new Request.AddVolume(volume), new Request.PlugDisk(vm.id(), volume.asFirmware()));
         if (both.stream().anyMatch(request -> RequestPreview.refusal(state, request) != null)) {
@@ -161,7 +162,8 @@ public final class FirmwareVolumes {
         Source source = moving.source() instanceof Source.Mirror mirror
                 ? new Source.Mirror(vm.id(), mirror.run(), copy(disk), Source.Mirror.Step.COPY, "")
                 : new Source.Replacement(vm.id(), copy(disk));
-        Volume target = blank(state, moving.id().value(), vm.name(), moving.datastore());
+        Volume target =
+                blank(state, moving.id().value(), vm.name(), moving.datastore()).encryptedWith(disk.keyId());
         make(context, loop, Succession.unnamed(target.madeOf(source)));
     }
 
@@ -187,6 +189,7 @@ public final class FirmwareVolumes {
         }
         Volume firmware = vm.hardware().firmware().uefi()
                 ? blank(state, first.id().value(), first.name(), first.datastore())
+                        .encryptedWith(first.encrypted() ? first.keyId() : vm.keyId())
                         .madeOf(of(vm, false))
                 : null;
         Volume image = first.withTemplate(

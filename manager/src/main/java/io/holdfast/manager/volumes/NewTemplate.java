@@ -68,6 +68,11 @@ record NewTemplate(Vm vm, List<Volume> volumes) {
                 .orElseGet(() -> works.sizeBytes(state, disk));
     }
 
+    NewTemplate encryptedWith(String keyId) {
+        return new NewTemplate(
+                vm, volumes.stream().map(volume -> volume.encryptedWith(keyId)).toList());
+    }
+
     Volume image() {
         return volumes.getFirst();
     }

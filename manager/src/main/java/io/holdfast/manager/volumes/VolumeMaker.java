@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
@@ -69,6 +70,7 @@ public final class VolumeMaker {
     private final Restorer restorer;
     private final RemoteOverlays remotes;
     private final MirrorDriver mirrors;
+    private final DefinitionsKeeper definitions;
     private final StandingAlarms alarms;
     private final Workers workers;
     private long ledEpoch;
@@ -116,9 +118,11 @@ public final class VolumeMaker {
             Restorer restorer,
             RemoteOverlays remotes,
             MirrorDriver mirrors,
+            DefinitionsKeeper definitions,
             StandingAlarms alarms,
             Workers workers) {
         this.mirrors = mirrors;
+        this.definitions = definitions;
         this.alarms = alarms;
         this.workers = workers;
         this.restorer = restorer;
@@ -127,6 +131,10 @@ public final class VolumeMaker {
         this.sessions = sessions;
         this.calls = calls;
         workers.every("volumes", Duration.ofMillis(LOOK_MILLIS), this::look);
+    }
+
+    DefinitionsKeeper definitions() {
+        return definitions;
     }
 
     /** What moves disks under their guests. */
@@ -163,8 +171,11 @@ public final class VolumeMaker {
                 ledSinceNanos = workers.nanos();
             }
             for (Volume volume : state.leading() ? state.volumes().values() : List.<Volume>of()) {
-                if (volume.source() instanceof Volume.Source.Mirror) {
-                    mirrors.look(loop, volume);
+                if (volume.source() instanceof Volume.Source.Mirror mirror) {
+
+                    if (!awaitsKey(state, volume, mirror)) {
+                        mirrors.look(loop, volume);
+                    }
                 } else if (volume.stage() == Volume.Stage.CREATING && volume.source() != null) {
                     wanted.add(volume.id());
                     if (!awaitsHosts(state, volume)) {
@@ -179,6 +190,14 @@ public final class VolumeMaker {
                 giveUp(work);
             }
         });
+    }
+
+    /** Only the copy waits. At later steps a guest may be paused, and the end of its run must be noticed. */
+    private boolean awaitsKey(State state, Volume volume, Volume.Source.Mirror mirror) {
+        return !definitions.holdsKey(volume)
+                && mirror.step() == Volume.Source.Mirror.Step.COPY
+                && state.placements().get(mirror.vm()) instanceof Placement placement
+                && placement.only(mirror.run());
     }
 
     /** A try before the first reports would fail, raise an alarm, and end the recovery that waits for this volume. */
@@ -251,6 +270,9 @@ public final class VolumeMaker {
     /** Gives what has gone wrong; null: the volume is made, or given up. */
     private @Nullable ProblemException make(ClusterLoop loop, Volume volume, Work work) {
         try {
+            if (!volume.readsBackup()) {
+                definitions.awaitKey(volume);
+            }
             Request.FinishVolume made = switch (Objects.requireNonNull(volume.source())) {
                 case Volume.Source.Replacement move -> copied(loop.state(), volume, move.copy(), work);
                 case Volume.Source.Mirror _ -> throw new IllegalStateException("the VM's own QEMU makes it");

@@ -157,8 +157,11 @@ public final class VolumeRoutes {
                 && datastore(state, plain).location() instanceof Datastore.Location.San;
         Volume titled = (zeroed ? plain.madeOf(new Volume.Source.Zeros()) : plain)
                 .withDisplayName(DisplayNames.read(fields, "", plain.name()));
-        Volume volume = replaces != null && !fields.has("name") ? Succession.unnamed(titled) : titled;
+        Volume named = replaces != null && !fields.has("name") ? Succession.unnamed(titled) : titled;
+        String sourceKey = named.copiedFrom() instanceof Volume.Source.Copy copy ? copy.keyId() : "";
+        boolean encrypted = fields.flag("encrypted", !sourceKey.isEmpty());
         fields.end();
+        Volume volume = encrypted ? named.encryptedWith(key(state, named, replaces == null ? "" : sourceKey)) : named;
         if (later || zeroed) {
             works.requireRoom(state, List.of(volume));
             works.firmware().moveAhead(context, loop, volume);
@@ -180,10 +183,20 @@ public final class VolumeRoutes {
         }
     }
 
+    /** @param kept of a disk that moves; empty: the volume gets a key of its own */
+    private String key(State state, Volume volume, String kept) {
+        return kept.isEmpty() ? works.newKey(state, volume.id().value(), List.of(volume)) : kept;
+    }
+
     private void createTemplate(Context context, ClusterLoop loop, Fields fields) {
-        NewTemplate asked = NewTemplate.of(Writes.id(context), fields, loop.state(), works);
+        NewTemplate plain = NewTemplate.of(Writes.id(context), fields, loop.state(), works);
+        boolean encrypted = fields.flag("encrypted", plain.vm().encrypted());
         fields.end();
-        works.requireRoom(loop.state(), asked.volumes());
+        works.requireRoom(loop.state(), plain.volumes());
+        NewTemplate asked = encrypted
+                ? plain.encryptedWith(
+                        works.newKey(loop.state(), plain.image().id().value(), plain.volumes()))
+                : plain;
         works.firmware().addTemplate(context, loop, asked.vm(), asked.volumes(), asked.whole());
         Volume image = asked.image();
         writes.submit(

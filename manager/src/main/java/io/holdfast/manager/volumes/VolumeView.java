@@ -29,6 +29,7 @@ public final class VolumeView {
                 .datastore(References.datastore(state, volume.datastore()))
                 .file(volume.file())
                 .image(volume.image())
+                .encrypted(volume.encrypted())
                 .format(Sharing.formatCode(volume.format()))
                 .sharing(Texts.code(Sharing.of(volume.format())))
                 .sizeBytes(volume.sizeBytes())

@@ -1,7 +1,9 @@
 package io.holdfast.manager.volumes;
 
+import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -13,6 +15,7 @@ import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.FrontDoor;
 import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.LongCall;
@@ -52,6 +55,7 @@ public final class VolumeWorks {
     private final Reception reception;
     private final BrokenUploads broken;
     private final VolumeMaker maker;
+    private final DataKeys keys;
     private final Workers workers;
     /**
      * Volumes whose files are being removed. A request that is repeated under its key makes the same file again, so a
@@ -59,13 +63,36 @@ public final class VolumeWorks {
      */
     private final Set<VolumeId> removing = ConcurrentHashMap.newKeySet();
 
-    public VolumeWorks(Writes writes, HostCalls hosts, Reception reception, VolumeMaker maker, Workers workers) {
+    public VolumeWorks(
+            Writes writes, HostCalls hosts, Reception reception, VolumeMaker maker, DataKeys keys, Workers workers) {
+        this.keys = keys;
         this.writes = writes;
         this.hosts = hosts;
         this.reception = reception;
         broken = new BrokenUploads(hosts, workers);
         this.maker = maker;
         this.workers = workers;
+    }
+
+    public DataKeys keys() {
+        return keys;
+    }
+
+    /** Comes before the first write to a stored volume: waits until its wrapped key lies on its datastore. */
+    public void awaitKey(Volume volume) {
+        maker.definitions().awaitKey(volume);
+    }
+
+    /** Makes one key for these new volumes, unless the core would refuse them. Gives its id. */
+    String newKey(State state, String seed, List<Volume> volumes) {
+        for (Volume volume : volumes) {
+            Request add = new Request.AddVolume(volume.encryptedWith(KeyId.PREVIEW));
+            if (!state.volumes().containsKey(volume.id())
+                    && RequestPreview.refusal(state, add) instanceof Rejected rejected) {
+                throw ProblemException.of(rejected);
+            }
+        }
+        return keys.create(seed);
     }
 
     public BrokenUploads broken() {
@@ -126,6 +153,7 @@ public final class VolumeWorks {
         State state = loop.state();
         Datastore datastore = VolumeRoutes.datastore(state, volume);
         try {
+            awaitKey(volume);
             Command.Builder command = seed.isEmpty()
                     ? creation(datastore, volume)
                     : Command.newBuilder()
@@ -245,6 +273,7 @@ public final class VolumeWorks {
                     String.valueOf(offset),
                     String.valueOf(start.offset()));
         }
+        awaitKey(volume);
         try {
             return reception.send(loop.state(), volume, size, form, start, context.bodyInputStream(), sent);
         } catch (IOException brokenOff) {

@@ -15,6 +15,9 @@ public record VolumesFeature(
         Clusters clusters = frame.clusters();
         Workers workers = frame.workers();
         HostCalls calls = frame.calls();
+        DefinitionsKeeper definitions =
+                new DefinitionsKeeper(calls, frame.keys(), frame.alarms().standing(), workers);
+        definitions.start(clusters);
         VolumeMaker maker = new VolumeMaker(
                 clusters,
                 frame.sessions(),
@@ -22,12 +25,13 @@ public record VolumesFeature(
                 backups,
                 remotes,
                 new MirrorDriver(calls, workers),
+                definitions,
                 frame.alarms().standing(),
                 workers);
-        VolumeWorks works = new VolumeWorks(frame.writes(), calls, maker.reception(), maker, workers);
+        VolumeWorks works = new VolumeWorks(frame.writes(), calls, maker.reception(), maker, frame.keys(), workers);
         SnapshotWorks snapshots = new SnapshotWorks(calls, id -> frame.tasks().resumes(id.value()));
         RunChanges runs = new RunChanges(frame.writes(), calls, frame.folders());
-        new DefinitionsKeeper(calls, frame.alarms().standing(), workers).start(clusters);
+
         LeftoverTimer.start(clusters, snapshots, works::removeFile, workers);
         ReplacedDisks.start(clusters, calls, workers);
         VmComparisons.start(clusters, calls, workers);
@@ -35,6 +39,7 @@ public record VolumesFeature(
         frame.serve(
                 new VolumeRoutes(clusters, frame.directory(), frame.writes(), works, maker, runs, frame.tasks(), usage)
                         .routes());
+        frame.serve(new VmEncryption(frame, works).routes());
         List.of(TaskKind.COPY, TaskKind.FETCH, TaskKind.DISK_MOVE, TaskKind.RESTORE)
                 .forEach(kind -> frame.tasks().follow(kind, new VolumeTask(maker)));
         return new VolumesFeature(maker, works, snapshots, runs, usage);

@@ -224,6 +224,7 @@ public final class HostCapacity {
      */
     public static List<HostId> lackMachine(StepDraft turn, Vm vm) {
         List<HostId> result = MachineVersions.lacking(turn.health.values(), vm.hardware());
+        result.addAll(EncryptedVms.barred(turn, vm));
         if ((vm.replica() instanceof Replica part && part.witnessed()) || DrillCopy.is(vm)) {
             result.addAll(HomeGuard.unaware(turn));
             turn.health.values().stream()
@@ -247,6 +248,9 @@ public final class HostCapacity {
 
     /** Why this host, one of {@link #tooOld}, does not take the VM. */
     public static Waiting whyTooOld(StepDraft turn, Vm vm, HostId host) {
+        if (EncryptedVms.locked(turn, vm) instanceof Waiting locked) {
+            return locked;
+        }
         if (copies(turn).whyNot(vm, host) instanceof Waiting why) {
             return why;
         }

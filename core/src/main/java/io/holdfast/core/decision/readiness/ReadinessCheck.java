@@ -46,6 +46,7 @@ public final class ReadinessCheck {
         FailurePlans plans = new FailurePlans(occupancy);
         List<Check> checks = new ArrayList<>(ClusterChecks.of(turn, facts));
         SharedDiskCheck.of(turn).ifPresent(checks::add);
+        checks.addAll(EncryptionCheck.of(turn));
         Map<HostId, FailureAhead> failures = new TreeMap<>();
         for (Host host : turn.hosts().values()) {
             FailureAhead failure = new FailureAhead(turn, facts, host, plans);

@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.guests.GuestFence;
@@ -45,6 +46,9 @@ final class VmProtection {
         Host host = placement == null || !placement.live() ? null : turn.hosts().get(placement.servingHost());
         if (host == null) {
             return Protection.missing(Finding.VM_NOT_RUNNING);
+        }
+        if (EncryptedVms.locked(turn, vm) != null) {
+            return Protection.missing(Finding.VM_KEY_LOCKED);
         }
         if (HomeGuard.why(turn, vm) instanceof Waiting why) {
             return Protection.missing(

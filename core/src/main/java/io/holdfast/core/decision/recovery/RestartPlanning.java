@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
@@ -147,6 +148,9 @@ public final class RestartPlanning {
         }
         if (DiskWork.awaitsHome(turn, vm) instanceof Waiting home) {
             return home;
+        }
+        if (EncryptedVms.locked(turn, vm) instanceof Waiting locked) {
+            return locked;
         }
         if (coldStart && ColdStart.holds(turn, vm)) {
             return new Waiting(Waiting.Reason.HOSTS_BOOT, List.of());

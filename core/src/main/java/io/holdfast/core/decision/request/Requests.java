@@ -53,6 +53,9 @@ public final class Requests {
         if (SharedDiskGuard.before(turn, request) instanceof Rejected shared) {
             return shared;
         }
+        if (EncryptionGuard.before(turn, request) instanceof Rejected encrypted) {
+            return encrypted;
+        }
         if (request instanceof Request.Site) {
             return apply(turn, actor, request); // The timeline gets only what it has changed.
         }

@@ -321,7 +321,7 @@ final class VolumeRequests {
                 return reject(Rejected.Code.INVALID, "hardware.disc", Refusal.REJECT_DISC_FORMAT, volume.name());
             }
         }
-        return usable(turn, asked, true, false);
+        return Rejected.first(EncryptionGuard.disc(asked.volume()), usable(turn, asked, true, false));
     }
 
     /** A VM has this as a disk, or in its drive. */

@@ -1,0 +1,84 @@
+package io.holdfast.core.decision.request;
+
+import io.holdfast.core.Rejected;
+import io.holdfast.core.Request;
+import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.EncryptedVms;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.KeyId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
+import io.holdfast.core.text.Refusal;
+import io.holdfast.core.text.Wording;
+import io.holdfast.core.volumes.Memory;
+import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.Volume;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** No request turns encrypted data into plain data, or restarts a guest whose key is locked. */
+final class EncryptionGuard {
+    private EncryptionGuard() {}
+
+    /** Why this request must not even be tried; null: it may. */
+    static @Nullable Rejected before(StepDraft turn, Request request) {
+        return switch (request) {
+            case Request.AddVolume add -> made(turn, add.volume());
+            // QEMU 7.2 aborts when it saves memory into an encrypted QCOW2.
+            case Request.AddSnapshot add
+            when add.memory() != Memory.Wish.NONE && turn.vms().get(add.vm()) instanceof Vm vm && vm.encrypted() ->
+                refused(Rejected.Code.CONFLICT, vm.name(), Phrase.ENCRYPTION_MEMORY);
+            case Request.AddSnapshot add -> locked(turn, add.vm());
+            case Request.RevertToSnapshot revert
+            when turn.snapshots().get(revert.snapshot()) instanceof Snapshot to -> locked(turn, to.vm());
+            case Request.RestartVm restart -> locked(turn, restart.vm());
+            default -> null;
+        };
+    }
+
+    private static @Nullable Rejected locked(StepDraft turn, VmId id) {
+        return turn.vms().get(id) instanceof Vm vm && EncryptedVms.locked(turn, vm) != null
+                ? refused(Rejected.Code.NOT_NOW, vm.name(), Message.WAIT_KEY_LOCKED)
+                : null;
+    }
+
+    private static @Nullable Rejected made(StepDraft turn, Volume volume) {
+        String sourceKey = volume.copiedFrom() instanceof Volume.Source.Copy copy ? copy.keyId() : "";
+        if (!volume.encrypted()) {
+            return sourceKey.isEmpty()
+                    ? null
+                    : refused(Rejected.Code.INVALID, volume.name(), Phrase.COPY_STAYS_ENCRYPTED);
+        }
+        // Any host may be asked to work on a volume.
+        List<HostId> old = EncryptedVms.unaware(turn);
+        if (!old.isEmpty()) {
+            return refused(
+                    Rejected.Code.NOT_NOW, volume.name(), Phrase.ENCRYPTION_OLD_AGENT, turn.name(old.getFirst()));
+        }
+        if (!sourceKey.isEmpty()) {
+            return turn.lockedKeys.contains(sourceKey)
+                    ? refused(Rejected.Code.NOT_NOW, volume.name(), Message.WAIT_KEY_LOCKED)
+                    : null;
+        }
+        return switch (volume.source()) {
+            // Whether a run's TPM and scratch files are encrypted is settled when they are made.
+            case Volume.Source.Mirror mirror ->
+                refused(Rejected.Code.NOT_NOW, turn.name(mirror.vm()), Phrase.ENCRYPTION_RUNS);
+            case Volume.Source.Replacement move
+            when turn.stored().replicated().containsKey(move.vm()) ->
+                refused(Rejected.Code.CONFLICT, turn.name(move.vm()), Phrase.ENCRYPTION_REPLICATED);
+            case null, default -> null;
+        };
+    }
+
+    /** Why this file can't lie in a drive; null: it can. */
+    static @Nullable Rejected disc(String file) {
+        return KeyId.of(file).isEmpty() ? null : refused(Rejected.Code.INVALID, file, Phrase.ENCRYPTION_DISC);
+    }
+
+    private static Rejected refused(Rejected.Code code, String name, Wording why, String... arguments) {
+        return Rejected.reject(code, "", Refusal.REJECT_ENCRYPTION, name, why.asArgument(arguments));
+    }
+}

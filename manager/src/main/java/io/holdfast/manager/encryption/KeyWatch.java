@@ -1,0 +1,142 @@
+package io.holdfast.manager.encryption;
+
+import io.holdfast.core.text.Message;
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.keys.KeyCustody;
+import io.holdfast.manager.keys.KeySettings;
+import io.holdfast.manager.keys.StandbyKeys;
+import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.store.AccessRecord;
+import io.holdfast.manager.store.DeposedException;
+import io.holdfast.manager.store.StorageException;
+import io.holdfast.manager.work.Jobs;
+import io.holdfast.manager.work.StandingAlarms;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the keys in this process current, finishes a rotation that broke off, and raises the alarms. */
+final class KeyWatch {
+    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration WHILE_WELL = Duration.ofMinutes(1);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
+    private static final String KEYS = "keys";
+    private static final String SERVER = "key-server";
+
+    private final Frame frame;
+    private final KeyCustody custody;
+    private final LockedKeys locked;
+    private final StandbyKeys standby;
+    private final Consumer<AccessRecord> offer;
+    private final StandingAlarms alarms;
+    private final Jobs<String> jobs;
+    private volatile @Nullable Asked asked;
+    private volatile @Nullable KeySettings rewrapped;
+
+    /** @param problem null: the server gave the key */
+    private record Asked(
+            KeySettings.Source source, long nanos, @Nullable String problem) {}
+
+    KeyWatch(Frame frame, KeyCustody custody, LockedKeys locked, Consumer<AccessRecord> offer) {
+        this.frame = frame;
+        this.custody = custody;
+        this.locked = locked;
+        this.offer = offer;
+        standby = new StandbyKeys(frame.keys(), frame.ledger(), frame.box());
+        alarms = frame.alarms().standing();
+        jobs = frame.workers().jobs("key-work");
+    }
+
+    void start() {
+        frame.workers().every(KEYS, Duration.ZERO, () -> LOOK, this::look);
+    }
+
+    /** Tells the cores and the alarms how things stand. True: something is locked. */
+    synchronized boolean judge() {
+        boolean closed = locked.tell() || custody.locked();
+        // A manager that has just started has yet to ask.
+        if (!closed || (hasServer() && asked == null)) {
+            alarms.clear(KEYS);
+        } else {
+            alarms.raise(Message.ALARM_KEYS_LOCKED, KEYS, List.of());
+        }
+        if (serverProblem() instanceof String problem) {
+            alarms.raise(Message.ALARM_KEY_SERVER, SERVER, List.of(problem));
+        } else {
+            alarms.clear(SERVER);
+        }
+        return closed;
+    }
+
+    /** Null: none is known. */
+    @Nullable
+    String serverProblem() {
+        return asked instanceof Asked last
+                        && custody.settings() instanceof KeySettings now
+                        && last.source().equals(now.source())
+                ? last.problem()
+                : null;
+    }
+
+    private boolean hasServer() {
+        return custody.settings() instanceof KeySettings now && now.source().server() != null;
+    }
+
+    private void look() throws DeposedException {
+        if (frame.clusters().all().isEmpty()) {
+            return; // One of a pair has not read the database yet.
+        }
+        LeadershipView leadership = frame.leadership();
+        try {
+            frame.keys().refresh(leadership.pair());
+        } finally {
+            boolean _ = judge();
+        }
+        if (!(custody.settings() instanceof KeySettings settings)) {
+            return;
+        }
+        if (hasServer() && due(settings)) {
+            jobs.begin(SERVER, () -> askServer(settings));
+        }
+        if (leadership.leads() && !custody.locked() && !settings.equals(rewrapped)) {
+            jobs.begin(KEYS, () -> rewrap(settings));
+        }
+        if (leadership.pair() && leadership.leads()) {
+            standby.answer();
+        } else if (leadership.pair()) {
+            standby.ask(leadership.node(), offer);
+        }
+    }
+
+    private boolean due(KeySettings settings) {
+        return !(asked instanceof Asked last)
+                || !last.source().equals(settings.source())
+                || frame.workers().nanos() - last.nanos()
+                        >= (last.problem() == null ? WHILE_WELL : AFTER_FAILURE).toNanos();
+    }
+
+    private void askServer(KeySettings settings) {
+        String problem = null;
+        try {
+            custody.askServer(settings);
+        } catch (IOException failure) {
+            problem = String.valueOf(failure.getMessage());
+        }
+        synchronized (this) {
+            asked = new Asked(settings.source(), frame.workers().nanos(), problem);
+            boolean _ = judge();
+        }
+    }
+
+    private void rewrap(KeySettings settings) {
+        try {
+            custody.rewrap();
+            rewrapped = settings;
+        } catch (ProblemException notNow) {
+            throw new StorageException("The keys are not rewrapped now", notNow);
+        }
+    }
+}

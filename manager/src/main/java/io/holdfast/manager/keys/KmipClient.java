@@ -1,0 +1,179 @@
+package io.holdfast.manager.keys;
+
+import static io.holdfast.manager.keys.Ttlv.enumeration;
+import static io.holdfast.manager.keys.Ttlv.integer;
+import static io.holdfast.manager.keys.Ttlv.structure;
+import static io.holdfast.manager.keys.Ttlv.text;
+
+import io.holdfast.manager.pki.PemKeyStore;
+import io.holdfast.manager.pki.SystemTrust;
+import io.holdfast.manager.store.SecretBox;
+import io.holdfast.manager.work.Deadline;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/** Create, Activate and Get of KMIP 1.2, over mutual TLS. */
+final class KmipClient {
+    // Tags
+    private static final int ATTRIBUTE = 0x08;
+    private static final int ATTRIBUTE_NAME = 0x0a;
+    private static final int ATTRIBUTE_VALUE = 0x0b;
+    private static final int BATCH_COUNT = 0x0d;
+    private static final int BATCH_ITEM = 0x0f;
+    private static final int KEY_BLOCK = 0x40;
+    private static final int KEY_FORMAT_TYPE = 0x42;
+    private static final int KEY_MATERIAL = 0x43;
+    private static final int KEY_VALUE = 0x45;
+    private static final int OBJECT_TYPE = 0x57;
+    private static final int OPERATION = 0x5c;
+    private static final int VERSION = 0x69;
+    private static final int VERSION_MAJOR = 0x6a;
+    private static final int VERSION_MINOR = 0x6b;
+    private static final int REQUEST_HEADER = 0x77;
+    private static final int REQUEST_MESSAGE = 0x78;
+    private static final int REQUEST_PAYLOAD = 0x79;
+    private static final int RESPONSE_PAYLOAD = 0x7c;
+    private static final int RESULT_MESSAGE = 0x7d;
+    private static final int RESULT_STATUS = 0x7f;
+    private static final int SYMMETRIC_KEY = 0x8f;
+    private static final int TEMPLATE_ATTRIBUTE = 0x91;
+    private static final int UNIQUE_IDENTIFIER = 0x94;
+
+    // Values
+    private static final int CREATE = 0x01;
+    private static final int GET = 0x0a;
+    private static final int ACTIVATE = 0x12;
+    private static final int SYMMETRIC = 2;
+    private static final int AES = 3;
+    private static final int RAW = 1;
+    private static final int ENCRYPT_AND_DECRYPT = 0x0c;
+    private static final int SUCCESS = 0;
+
+    private static final int CONNECT_MILLIS = 3000;
+
+    /** For all that one address is asked. */
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private final KeyServer server;
+    private final SecretBox box;
+
+    KmipClient(KeyServer server, SecretBox box) {
+        this.server = server;
+        this.box = box;
+    }
+
+    /** A new key, and its unique identifier on the server. */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared, and must never be printed.
+    record Made(String identifier, byte[] key) {}
+
+    private interface Talk<T> {
+        T over(Socket socket) throws IOException;
+    }
+
+    Made create() throws IOException {
+        return withAny(socket -> {
+            String identifier = ask(
+                            socket,
+                            CREATE,
+                            enumeration(OBJECT_TYPE, SYMMETRIC),
+                            structure(
+                                    TEMPLATE_ATTRIBUTE,
+                                    attribute("Cryptographic Algorithm", enumeration(ATTRIBUTE_VALUE, AES)),
+                                    attribute(
+                                            "Cryptographic Length",
+                                            integer(ATTRIBUTE_VALUE, Byte.SIZE * Wrapping.KEY_BYTES)),
+                                    attribute(
+                                            "Cryptographic Usage Mask", integer(ATTRIBUTE_VALUE, ENCRYPT_AND_DECRYPT))))
+                    .at(RESPONSE_PAYLOAD, UNIQUE_IDENTIFIER)
+                    .asText();
+            Ttlv _ = ask(socket, ACTIVATE, text(UNIQUE_IDENTIFIER, identifier));
+            return new Made(identifier, get(socket, identifier));
+        });
+    }
+
+    /** @param id what {@link Wrapping#id} must say of it: a server that was set up anew uses its identifiers again */
+    byte[] fetch(String identifier, String id) throws IOException {
+        return withAny(socket -> {
+            byte[] key = get(socket, identifier);
+            if (!Wrapping.id(key).equals(id)) {
+                throw new IOException("it has another key under the identifier " + identifier);
+            }
+            return key;
+        });
+    }
+
+    private static byte[] get(Socket socket, String identifier) throws IOException {
+        byte[] key = ask(socket, GET, text(UNIQUE_IDENTIFIER, identifier), enumeration(KEY_FORMAT_TYPE, RAW))
+                .at(RESPONSE_PAYLOAD, SYMMETRIC_KEY, KEY_BLOCK, KEY_VALUE, KEY_MATERIAL)
+                .asBytes();
+        if (key.length != Wrapping.KEY_BYTES) {
+            throw new IOException("its key " + identifier + " does not have 256 bits");
+        }
+        return key;
+    }
+
+    private static Ttlv attribute(String name, Ttlv value) {
+        return structure(ATTRIBUTE, text(ATTRIBUTE_NAME, name), value);
+    }
+
+    private static Ttlv ask(Socket socket, int operation, Ttlv... payload) throws IOException {
+        Ttlv version = structure(VERSION, integer(VERSION_MAJOR, 1), integer(VERSION_MINOR, 2));
+        Ttlv request = structure(
+                REQUEST_MESSAGE,
+                structure(REQUEST_HEADER, version, integer(BATCH_COUNT, 1)),
+                structure(BATCH_ITEM, enumeration(OPERATION, operation), structure(REQUEST_PAYLOAD, payload)));
+        socket.getOutputStream().write(request.encoded());
+        Ttlv answer = Ttlv.read(socket.getInputStream()).at(BATCH_ITEM);
+        if (answer.at(RESULT_STATUS).asNumber() != SUCCESS) {
+            String said = answer.find(RESULT_MESSAGE).map(Ttlv::asText).orElse("no reason");
+            throw new IOException("it refuses (%.200s)".formatted(said.replaceAll("\\p{Cntrl}", " ")));
+        }
+        return answer;
+    }
+
+    private <T> T withAny(Talk<T> talk) throws IOException {
+        List<String> failures = new ArrayList<>();
+        for (String address : server.addresses()) {
+            try {
+                return Deadline.within("kmip", LIMIT, () -> with(URI.create("//" + address), talk));
+            } catch (ExecutionException failed) {
+                Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+                failures.add(
+                        address + ": " + (cause instanceof UnknownHostException ? "no such host" : cause.getMessage()));
+            } catch (TimeoutException silent) {
+                failures.add(address + ": no answer within " + LIMIT.toSeconds() + " s");
+            } catch (InterruptedException stop) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the manager is being stopped");
+            }
+        }
+        throw new IOException(String.join("; ", failures));
+    }
+
+    private <T> T with(URI address, Talk<T> talk) throws IOException, GeneralSecurityException {
+        SSLContext tls = SystemTrust.context(
+                PemKeyStore.certificates(server.caCertificate()),
+                PemKeyStore.of(server.clientCertificate(), box.open(server.sealedClientKey())));
+        try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            socket.setSSLParameters(parameters);
+            socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
+            return talk.over(socket);
+        }
+    }
+}

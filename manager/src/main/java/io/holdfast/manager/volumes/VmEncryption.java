@@ -1,0 +1,122 @@
+package io.holdfast.manager.volumes;
+
+import io.holdfast.api.Api;
+import io.holdfast.core.Request;
+import io.holdfast.core.State;
+import io.holdfast.core.decision.placement.EncryptedVms;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.placement.Placement;
+import io.holdfast.core.volumes.Succession;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.engine.Answer;
+import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.WriteRequest;
+import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.keys.KeyProblem;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.tasks.NewTask;
+import io.holdfast.manager.tasks.Task;
+import io.holdfast.manager.tasks.TaskKind;
+import io.javalin.http.Context;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Encrypts a VM that is off: each plain disk moves into an encrypted volume on its datastore. */
+record VmEncryption(Frame frame, VolumeWorks works) {
+    List<Route> routes() {
+        return List.of(Route.post("/vms/{vm}/actions/encrypt", this::encrypt));
+    }
+
+    private void encrypt(Context context) {
+        if (frame.writes().replayed(context)) {
+            return;
+        }
+        var found = frame.directory().guest(context.pathParam("vm"));
+        ClusterLoop loop = found.loop();
+        refuse(loop.state(), found.thing());
+        works.firmware().convert(context, loop, found.thing());
+        State state = loop.state();
+        Vm vm = state.vms().getOrDefault(found.thing().id(), found.thing());
+        String seed = Writes.id(context);
+        List<Volume> plain = EncryptedVms.plainDisks(vm).stream()
+                .map(disk -> target(state, seed, vm, disk))
+                .toList();
+        works.requireRoom(state, plain);
+        String key = vm.encrypted() ? vm.keyId() : works.newKey(state, seed, plain);
+        frame.keys().require(key);
+        List<Volume> targets =
+                plain.stream().map(volume -> volume.encryptedWith(key)).toList();
+        frame.writes()
+                .submit(
+                        context,
+                        loop,
+                        WriteRequest.of(
+                                        "AddVolume",
+                                        _ -> targets.stream()
+                                                .<Request>map(Request.AddVolume::new)
+                                                .toList(),
+                                        now -> answer(now, vm))
+                                .begins(_ -> targets.isEmpty() ? null : task(state, vm, targets)));
+    }
+
+    private static NewTask task(State state, Vm vm, List<Volume> targets) {
+        String datastores = targets.stream()
+                .map(volume -> VolumeRoutes.datastore(state, volume).name())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return VolumeTask.of(TaskKind.DISK_MOVE, Task.Subject.of(vm), datastores, targets);
+    }
+
+    private void refuse(State state, Vm vm) {
+        frame.keys().requireReady();
+        List<Disk> plain = EncryptedVms.plainDisks(vm);
+        if (plain.isEmpty() && !vm.encrypted()) {
+            throw KeyProblem.ENCRYPT_NO_DISK.refusal(vm.name());
+        }
+        for (Disk disk : plain) {
+            if (VolumeMaker.datastore(state, disk.datastore()).location() instanceof Datastore.Location.Iscsi) {
+                throw KeyProblem.ENCRYPT_LUN.refusal(disk.id(), vm.name());
+            }
+        }
+        if (!plain.isEmpty() && state.placements().get(vm.id()) instanceof Placement run && run.live()) {
+            throw KeyProblem.ENCRYPT_RUNS.refusal(vm.name());
+        }
+    }
+
+    private Volume target(State state, String seed, Vm vm, Disk disk) {
+        String id = UUID.nameUUIDFromBytes((seed + "/" + disk.id()).getBytes(StandardCharsets.UTF_8))
+                .toString();
+        // A dot would make the rest of the name the file's ending.
+        String name = VolumeNames.free(state, vm.name().replace('.', '-'), disk.id(), id);
+        DiskFormat format = VolumeMaker.datastore(state, disk.datastore()).formatFor(DiskFormat.QCOW2);
+        Volume.Source.Copy from = new Volume.Source.Copy(disk.datastore(), disk.volume(), disk.format());
+        return Succession.unnamed(
+                VolumeWorks.volume(id, disk.datastore(), name, false, format, works.sizeBytes(state, disk))
+                        .madeOf(new Volume.Source.Replacement(vm.id(), from)));
+    }
+
+    /** No record keeps a file that is no volume, so only this answer can name it. */
+    private Answer answer(State state, Vm vm) {
+        List<Api.Text> files = EncryptedVms.plainDisks(vm).stream()
+                .filter(disk -> state.volumes().values().stream().noneMatch(volume -> volume.is(disk)))
+                .map(disk -> Words.fill(
+                                "plain-file-stays",
+                                "The plain file {0} stays on its datastore. Delete it there when the VM is encrypted.",
+                                "明文文件 {0} 会保留在数据存储上。请在虚拟机加密完成后将其删除。",
+                                disk.volume())
+                        .text())
+                .toList();
+        return new Answer(
+                202,
+                new Api.Vm(frame.views().vms().vm(state, vm))
+                        .warnings(files.isEmpty() ? null : files)
+                        .toString());
+    }
+}

@@ -1,0 +1,181 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import io.holdfast.api.Api;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.manager.keys.PlayedKeyServer;
+import io.holdfast.manager.store.DefinitionsJson;
+import io.holdfast.protocol.disk.KeyIds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Encrypted VMs over REST, down to the database and to played hosts. */
+class EncryptionRoutesTest extends InventoryRig {
+    private static final String VAULT = vm("'name': 'vault', 'encrypted': true, 'hardware': {'firmware': 'uefi'}");
+
+    private String saveRecoveryKey() {
+        String key = done(root, "POST", "/encryption/recovery-key", "")
+                .path("recoveryKey")
+                .asText();
+        refused("no-recovery-key", root, "POST", "/vms", VAULT);
+        String body = "{'recoveryKey': '" + key + "'}";
+        done(root, "PUT", "/encryption/recovery-key", body);
+        return body;
+    }
+
+    private JsonNode get(String path) {
+        return root.get(path).body();
+    }
+
+    private String keyOf(String vm) {
+        return KeyIds.of(get("/vms/" + vm).at("/disks/0/volume").asText());
+    }
+
+    private void awaitVolumes() {
+        await().until(() -> each(root, "/volumes", "stage").stream().allMatch("ready"::equals));
+    }
+
+    private void awaitRunning() {
+        await().untilAsserted(() ->
+                assertThat(get("/vms/vault").path("state").asText()).isEqualTo("running"));
+    }
+
+    private ByteString definitions() {
+        return Objects.requireNonNull(agents.storage.areas.get("/srv/shared")).definitions;
+    }
+
+    private String keysOnTheDatastore() {
+        try {
+            return new DefinitionsJson()
+                    .read(definitions().toByteArray())
+                    .keys()
+                    .toString();
+        } catch (IOException none) {
+            return "";
+        }
+    }
+
+    @Test
+    void allThatIsMadeOfAnEncryptedVmIsEncryptedAndItsKeyLiesThereFirst() {
+        saveRecoveryKey();
+        agents.refuses = command -> !keysOnTheDatastore()
+                .contains(KeyIds.of(command.getCreateVolume().getFile()
+                        + command.getCopyVolume().getFile()));
+        done(root, "POST", "/vms", VAULT);
+        done(root, "POST", "/vms/vault/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
+        refused("reject-encryption", root, "POST", "/vms", "{'name': 'c', 'copyOf': 'vault', 'encrypted': false}");
+        refused("reject-name-taken", root, "POST", "/vms", VAULT);
+        assertThat(get("/encryption").path("keys").asInt()).isEqualTo(1);
+        done(root, "POST", "/vms", "{'name': 'clone', 'copyOf': 'vault'}");
+        done(root, "POST", "/volumes", "{'datastore': 'shared', 'name': 'gold', 'templateOf': 'vault'}");
+        done(root, "POST", "/volumes", "{'datastore': 'shared', 'name': 'copy', 'copyOf': 'vault-disk0'}");
+        awaitVolumes();
+        String key = keyOf("vault");
+        done(root, "POST", "/vms", "{'name': 'deployed', 'template': 'gold'}");
+        done(root, "POST", "/volumes", "{'datastore': 'shared', 'replaces': {'vm': 'vault', 'disk': 'disk0'}}");
+        awaitVolumes();
+
+        assertThat(each(root, "/volumes", "encrypted")).hasSize(14).containsOnly("true");
+        assertThat(List.of(keyOf("vault"), keyOf("clone"), keyOf("deployed")))
+                .startsWith(key)
+                .doesNotHaveDuplicates();
+        String lookalike = "{'datastore': 'shared', 'name': 'a." + key + ".qcow2', 'sizeBytes': 1048576}";
+        assertThat(done(root, "POST", "/volumes", lookalike).path("encrypted").asBoolean())
+                .isFalse();
+    }
+
+    @Test
+    void plainVmIsEncryptedWhileOffAndANewManagerRecoversIt() {
+        String recovery = saveRecoveryKey();
+        refused("encrypt-runs", root, "POST", "/vms/vm1/actions/encrypt", "");
+        done(root, "POST", "/vms", VAULT.replace("true", "false"));
+        done(root, "POST", "/vms/vault/actions/encrypt", "");
+        awaitVolumes();
+        assertThat(get("/vms/vault").path("encryption").asText()).isEqualTo("full");
+        assertThat(get("/vms/vault").path("plainOriginals").toString())
+                .contains("vault-disk0-old", "vault-firmware-old");
+        await().untilAsserted(() -> assertThat(get("/readiness").toString()).contains("plain-originals"));
+        await().until(() -> new DefinitionsJson()
+                .read(definitions().toByteArray()).definitions().machines().stream()
+                        .anyMatch(machine -> machine.vm().disks().stream().allMatch(Disk::encrypted)));
+
+        root.close();
+        try (TwinAgents others = new TwinAgents()) {
+            TestManager.Panel power = new TestManager.Panel();
+            root = TestManager.start(directory.resolve("new"), others, power);
+            SmallCluster.build(root, others, power, 2, 0);
+            others.storage.areas.put("/srv/lost", Objects.requireNonNull(agents.storage.areas.get("/srv/shared")));
+            others.files.addAll(agents.files);
+            JsonNode found = done(
+                    root,
+                    "POST",
+                    "/datastore-imports",
+                    "{'name': 'found', 'sharedPath': {'path': '/srv/lost'}, 'formerHostsOff': true}");
+            assertThat(found.path("warnings").toString()).contains("encryption unlock");
+            assertThat(get("/encryption").path("state").asText()).isEqualTo("locked");
+            assertThat(done(root, "POST", "/encryption/unlock", recovery)
+                            .path("state")
+                            .asText())
+                    .isEqualTo("ready");
+            done(root, "POST", "/vms/vault/actions/start", "{}");
+            awaitRunning();
+        }
+    }
+
+    @Test
+    void managerThatStartsWithoutItsKeyServerSaysSoAndTheRecoveryKeyUnlocksIt() throws Exception {
+        String recovery = saveRecoveryKey();
+        try (PlayedKeyServer server = new PlayedKeyServer(directory)) {
+            String login = new Api.NewKeyServer()
+                    .addresses(List.of(server.address()))
+                    .caCertificate(Files.readString(server.ca()))
+                    .clientCertificate(Files.readString(server.certificate()))
+                    .clientKey(Files.readString(server.key()))
+                    .toString();
+            refused("key-server-address", root, "PUT", "/encryption/key-server", login.replace("127.0.0.1", "a/b"));
+            refused("key-server-certificate", root, "PUT", "/encryption/key-server", login.replace("PRIVATE", "X"));
+            done(root, "PUT", "/encryption/key-server", login);
+            done(root, "POST", "/encryption/rotate", "");
+            server.down = true;
+            refused("key-server-failed", root, "POST", "/encryption/rotate", "");
+            done(root, "POST", "/vms", VAULT);
+            done(root, "POST", "/vms/vault/actions/start", "{'host': 'host1'}");
+            awaitRunning();
+            Set<String> held = cluster.host("host1").keys;
+
+            restart();
+            held.clear();
+            await().untilAsserted(() ->
+                    assertThat(get("/alarms").toString()).contains("alarm-keys-locked", "alarm-key-server"));
+            await().untilAsserted(() -> assertThat(get("/readiness").toString()).contains("keys-locked"));
+            refused("keys-locked", root, "DELETE", "/encryption/key-server", "");
+            done(root, "POST", "/encryption/unlock", recovery);
+            await().until(() -> held.contains(keyOf("vault")));
+            done(root, "DELETE", "/encryption/key-server", "");
+            assertThat(get("/alarms").toString()).doesNotContain("alarm-key");
+            assertThat(get("/audit").toString()).contains("/encryption/unlock").doesNotContain("HFRK1", "PRIVATE KEY");
+        }
+    }
+
+    @Test
+    void olderAgentNeverHearsOfAnEncryptedVolume() {
+        saveRecoveryKey();
+        done(root, "POST", "/volumes", "{'datastore': 'shared', 'name': 'v', 'sizeBytes': 1048576, 'encrypted': true}");
+        for (String name : List.of("host1", "host2")) {
+            cluster.host(name).knowsEncryption = false;
+        }
+        restart();
+        await().untilAsserted(() -> assertThat(
+                        send(root, "DELETE", "/volumes/v", "").body().toString())
+                .contains("too old for encrypted"));
+        refused("reject-encryption", root, "POST", "/vms", VAULT);
+    }
+}
