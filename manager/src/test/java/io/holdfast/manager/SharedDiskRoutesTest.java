@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +55,35 @@ class SharedDiskRoutesTest extends InventoryRig {
         assertThat(each(root, "/volumes", "name")).contains("data").doesNotContain("db1-disk0");
         done(root, "DELETE", "/vms/db2?disks=true", "");
         assertThat(each(root, "/volumes", "name")).doesNotContain("data");
+    }
+
+    @Test
+    void aPartnerIsNamedOnlyToThoseWhoSeeIt() throws IOException {
+        makePair();
+        done(root, "PATCH", "/vms/db1", "{'tags': ['mine']}");
+        RestClient tenant = as("operator@default/mine");
+        URLConnection stream = URI.create("http://127.0.0.1:" + root.manager.restPort() + "/api/v1/events/stream")
+                .toURL()
+                .openConnection();
+        stream.setReadTimeout(30_000);
+        stream.setRequestProperty("Authorization", "Bearer " + token("viewer@default/mine"));
+        try (var events = new BufferedReader(new InputStreamReader(stream.getInputStream(), StandardCharsets.UTF_8))) {
+            assertThat(List.of(
+                            events.lines()
+                                    .filter(line -> line.startsWith("data:"))
+                                    .findFirst()
+                                    .orElseThrow(),
+                            tenant.get("/vms").body().toString(),
+                            tenant.get("/vms/db1").body().toString(),
+                            done(tenant, "POST", "/vms/db1/actions/start", "{}").toString()))
+                    .allSatisfy(answer -> assertThat(answer).contains("\"sharedWith\":[]"));
+        }
+        done(root, "PATCH", "/vms/db2", "{'tags': ['mine']}");
+        assertThat(tenant.get("/vms/db1")
+                        .body()
+                        .at("/disks/1/sharedWith/0/name")
+                        .asText())
+                .isEqualTo("db2");
     }
 
     @Test

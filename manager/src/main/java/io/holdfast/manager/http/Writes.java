@@ -110,8 +110,9 @@ public final class Writes {
 
     private Function<State, Answer> rendering(Context context, WriteRequest write) {
         String actor = Doorkeeper.name(context);
+        Rights rights = Rights.present();
         return state -> {
-            Answer answer = write.render().apply(state);
+            Answer answer = UnseenPartners.hide(rights, state, write.render().apply(state));
             return write.task().apply(state) instanceof NewTask task
                     ? tasks.attach(answer, task, actor, state)
                     : answer;

@@ -8,6 +8,7 @@ import io.holdfast.api.ApiObject;
 import io.holdfast.core.State;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.http.Rights;
+import io.holdfast.manager.http.UnseenPartners;
 import io.holdfast.manager.tasks.rest.TaskRights;
 import io.holdfast.manager.view.EventHub;
 import java.util.HashSet;
@@ -89,11 +90,10 @@ final class StreamFilter {
     private boolean visible(State state, String kind, JsonNode data) {
         return switch (kind) {
             case "cluster", "host", "datastore", "failover" -> rights.sees(state);
-            case "vm" ->
-                rights.sees(
-                        state,
-                        data.path("tags").valueStream().map(JsonNode::asText).toList(),
-                        data.at("/folder/id").asText());
+            case "vm" -> {
+                Api.Vm vm = new Api.Vm(UnseenPartners.hide(rights, state, data));
+                yield rights.sees(state, vm.tags(), vm.folder().id());
+            }
             case "timeline" -> rights.seesLine(state, data);
             case "task" -> TaskRights.sees(rights, state, data);
             case "alarm" -> rights.seesAlarm(state, data);

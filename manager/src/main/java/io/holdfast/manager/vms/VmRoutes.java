@@ -1,5 +1,6 @@
 package io.holdfast.manager.vms;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
@@ -20,6 +21,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Page;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.UnseenPartners;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.moves.MoveTask;
@@ -114,7 +116,7 @@ public final class VmRoutes {
                     break;
                 }
                 if (filter.takes(state, vm)) {
-                    page.offer(state, vm.id().value(), vm.name(), vm.title(), () -> view.vm(state, vm));
+                    page.offer(state, vm.id().value(), vm.name(), vm.title(), () -> shown(state, vm));
                 }
             }
         }
@@ -123,7 +125,11 @@ public final class VmRoutes {
 
     private void show(Context context) {
         var found = directory.vm(context.pathParam("vm"));
-        Answers.json(context, view.vm(found.loop().state(), found.thing()));
+        Answers.json(context, shown(found.loop().state(), found.thing()));
+    }
+
+    private ObjectNode shown(State state, Vm vm) {
+        return UnseenPartners.hide(Rights.present(), state, view.vm(state, vm));
     }
 
     private void create(Context context, VmId id) {
