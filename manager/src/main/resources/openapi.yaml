@@ -1443,6 +1443,8 @@ paths:
       x-scope: cluster
       summary: Fetch a VM that is off as an OVA
       description: If the VM starts meanwhile, the connection is cut. The audit records each export.
+      parameters:
+        - {name: decrypt, in: query, schema: {type: boolean}, description: 'Needed for an encrypted VM, because the OVA is not encrypted'}
       responses:
         '200': {description: The OVA, content: {application/x-tar: {schema: {type: string, format: binary}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1463,6 +1465,7 @@ paths:
               properties:
                 client: {type: string, description: A name for the product. Each has its own checkpoints}
                 since: {type: string, description: The last `checkpoint` that this client has read}
+                decrypt: {type: boolean, description: 'Must be true for an encrypted VM: the client gets plain data'}
       responses:
         '201': {description: Served, content: {application/json: {schema: {$ref: '#/components/schemas/DiskExport'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1504,6 +1507,7 @@ paths:
                 diskBus: {$ref: '#/components/schemas/DiskBus'}
                 nicModel: {$ref: '#/components/schemas/NicModel'}
                 installDrivers: {type: boolean}
+                encrypted: {type: boolean, description: 'The VM is encrypted here. Not with drivers'}
                 virtioWin: {$ref: '#/components/schemas/VirtioWin'}
       responses:
         '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/VsphereVm'}}}}}}}
@@ -1566,6 +1570,7 @@ paths:
                 datastore: {type: string}
                 networks: {type: array, items: {type: string}, description: 'One for each card. Default: networks of the same names'}
                 installDrivers: {type: boolean, description: A host puts virtio drivers into the guest with virt-v2v}
+                encrypted: {type: boolean, description: 'The VM is encrypted here. Not with drivers'}
                 virtioWin: {$ref: '#/components/schemas/VirtioWin'}
       responses:
         '202': {description: Accepted, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
@@ -4579,6 +4584,7 @@ components:
         testNetwork: {type: string, description: 'A network that leads nowhere. Default: the copies of a test get no cards'}
         pauseSeconds: {type: integer, description: 'Between the start of a group and that of the next. Default: 30'}
         fullCopy: {type: boolean, description: 'No VM starts before its data are here. On a SAN and on Ceph that is always so'}
+        encrypted: {type: boolean, description: 'The VMs are encrypted here, and so are the copies of a test'}
     NewWaveVm:
       type: object
       required: [vm]
@@ -4605,6 +4611,7 @@ components:
         testNetwork: {type: string, description: 'A network that leads nowhere. Default: the copies of a test get no cards'}
         pauseSeconds: {type: integer, description: 'Between the start of a group and that of the next. Default: 30'}
         fullCopy: {type: boolean, description: 'No VM starts before its data are here. On a SAN and on Ceph that is always so'}
+        encrypted: {type: boolean, description: 'The VMs are encrypted here, and so are the copies of a test'}
         stage: {type: string, enum: [planned, test-copying, test-starting, testing, ending-test, shutting-down, copying, going-back, starting, done]}
         sinceMillis: {type: integer, format: int64, description: When this stage began}
         testedMillis: {type: integer, format: int64, description: When all copies of a test last ran}
@@ -6061,7 +6068,7 @@ components:
         encrypted: {type: boolean}
         format: {type: string, enum: [raw, qcow2], description: Found out when the VM was created}
         sharing: {$ref: '#/components/schemas/Sharing'}
-        sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it, also those that the caller does not see'}
+        sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it, as far as the caller sees them'}
         address: {type: string, description: 'Where the guest finds it; it stays. `pci-0000:04:00.0` on virtio-blk, else `scsi-0:0:0:UNIT` or `sata-CONTROLLER:PORT`'}
     Nic:
       type: object

@@ -34,10 +34,15 @@ class VsphereSharedDisksTest extends VsphereRig {
     }
 
     private void plan(String vms) {
+        plan(vms, false);
+    }
+
+    private void plan(String vms, boolean encrypted) {
         accepted(manager.send(
                 "PUT",
                 WAVE,
-                withLogin("'vms': [" + vms + "], 'datastore': 'shared', 'pauseSeconds': 0,"
+                withLogin("'vms': [" + vms + "], 'encrypted': " + encrypted
+                        + ", 'datastore': 'shared', 'pauseSeconds': 0,"
                         + " 'networks': [{'there': 'DC0_DVPG0', 'here': 'business'}]")));
     }
 
@@ -83,6 +88,28 @@ class VsphereSharedDisksTest extends VsphereRig {
                 .isNotEmpty()
                 .isNotEqualTo(web.at("/host/name").asText());
         assertThat(manager.get("/volumes").items()).hasSize(4);
+    }
+
+    @Test
+    void anEncryptedWaveNeedsARecoveryKeyAndItsCheckMakesNoKey() throws IOException {
+        plan(BOTH, true);
+        assertThat(act("cut-over").code()).isEqualTo("no-recovery-key");
+        JsonNode key = accepted(manager.post("/encryption/recovery-key", "")).path("recoveryKey");
+        accepted(manager.send("PUT", "/encryption/recovery-key", "{\"recoveryKey\": " + key + "}"));
+        assertThat(accepted(manager.post(WAVE + "/preview", "")).path("ready").asBoolean())
+                .isTrue();
+        String withDrivers = withLogin(
+                "'vm': 'old shop', 'datastore': 'shared', 'networks': ['business'], 'encrypted': true, 'installDrivers': true");
+        vsphere.source("poweredOff");
+        assertThat(manager.post("/imports", withDrivers).code()).isEqualTo("vsphere-encrypted-drivers");
+        until("/encryption", "/keys", "0");
+
+        accepted(act("cut-over"));
+        allArrive();
+        until(WAVE, "/stage", "done");
+        until("/vms/web", "/encryption", "full");
+        until("/vms/ledger", "/encryption", "full");
+        until("/encryption", "/keys", "2");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.manager.backups.BackupTasks;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.http.Page;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.problem.ProblemException;
@@ -56,6 +57,14 @@ public final class OvaExport {
         disks = vm.guestDisks().stream()
                 .filter(disk -> !disk.id().equals(NewVm.SEED))
                 .toList();
+        if (!Boolean.TRUE.equals(Page.flag(context, "decrypt"))
+                && disks.stream().anyMatch(disk -> !disk.keyId().isEmpty())) {
+            throw ProblemException.refused(
+                    "export-encrypted",
+                    vm.name() + " is encrypted, and an OVA is not. To export it all the same, add --decrypt.",
+                    vm.name() + " 已加密，而 OVA 不加密。如仍要导出，请加上 --decrypt。");
+        }
+        disks.forEach(disk -> frame.keys().require(disk.keyId()));
         lastRun = restingRun();
         digest = MessageDigest.getInstance("SHA-256");
     }

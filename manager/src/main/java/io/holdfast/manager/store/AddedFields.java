@@ -43,6 +43,7 @@ final class AddedFields {
             Field.of(BackupStatus.class, "firstMillis", "0"),
             Field.of(BackupStatus.class, "unfrozen", "false"),
             Field.of(ofFeature("vsphere.VsphereVm$FlatDisk"), "uuid", "\"\""),
+            Field.of(ofFeature("vsphere.WavePlan"), "encrypted", "false"),
             Field.of(ofFeature("vsphere.Original"), "members", "[]"),
             Field.of(ofFeature("vsphere.Original$Baseline"), "contents", "\"\""),
             Field.of(Volume.class, "template", "null"),

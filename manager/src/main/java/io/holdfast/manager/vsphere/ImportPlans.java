@@ -44,6 +44,7 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
      *
      * @param drivers a host puts drivers into it
      * @param virtioWin the disc with those for Windows; null: none
+     * @param preview the order is not carried out, so no key is made for it
      */
     record Way(
             String actor,
@@ -51,12 +52,16 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
             boolean atOnce,
             boolean start,
             boolean drivers,
-            @Nullable Volume virtioWin) {}
+            @Nullable Volume virtioWin,
+            boolean preview) {}
 
     /** @param state the cluster's, or what it will be after other imports */
     ImportOrder order(ClusterLoop loop, State state, Original original, Api.NewVm definition, Way way) {
         NewVm asked = read(Fields.of(definition.toString()), state);
         VmRoutes.refuse(loop, state, asked);
+        if (asked.needsKey()) {
+            giveKey(asked, way);
+        }
         String id = UUID.randomUUID().toString();
         List<Volume> volumes = List.copyOf(asked.made().keySet());
         if (way.atOnce()) {
@@ -79,6 +84,16 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
                 original,
                 way.release(),
                 way.start());
+    }
+
+    private void giveKey(NewVm asked, Way way) {
+        if (way.drivers()) {
+            throw VsphereText.ENCRYPTED_DRIVERS.refusal();
+        }
+        parts.frame().keys().requireReady();
+        if (!way.preview()) {
+            asked.useKey(parts.frame().keys().create(asked.vm().id().value()));
+        }
     }
 
     NewVm read(Fields fields, State state) {
@@ -106,6 +121,9 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
     }
 
     GuestConverter.Order conversion(State state, Vm vm, List<Volume> sources, @Nullable Volume virtioWin) {
+        if (vm.encrypted()) {
+            throw VsphereText.ENCRYPTED_DRIVERS.refusal();
+        }
         List<Volume> targets = new ArrayList<>();
         for (Volume source : sources) {
             Volume target = VolumeWorks.volume(

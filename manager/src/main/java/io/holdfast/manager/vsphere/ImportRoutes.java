@@ -101,7 +101,7 @@ final class ImportRoutes {
             if (target != null) {
                 plans.parts().records().signIns().allow(login);
                 StoredLogin stored = StoredLogin.of(login, inventory.client().certificate(), frame.box());
-                imports.requireFree(target.order(context, source, stored, release));
+                imports.requireFree(target.order(context, source, stored, release, true));
             }
             Api.VsphereVm shown = source.shown().notes(Preflight.texts(notes));
             if (estimates) {
@@ -152,7 +152,7 @@ final class ImportRoutes {
                     new Preflight(inventory.client()).pass(source, release, release == ImportOrder.Release.SHUT_DOWN);
             plans.parts().records().signIns().allow(login);
             StoredLogin stored = StoredLogin.of(login, inventory.client().certificate(), frame.box());
-            begin(context, target.loop, target.order(context, source, stored, release), notes);
+            begin(context, target.loop, target.order(context, source, stored, release, false), notes);
         }
     }
 
@@ -165,6 +165,7 @@ final class ImportRoutes {
         private final @Nullable Volume virtioWin;
         private final String folder;
         private final boolean drivers;
+        private final boolean encrypted;
         private final String diskBus;
         private final String nicModel;
 
@@ -177,27 +178,31 @@ final class ImportRoutes {
             virtioWin = virtioWin(fields, loop.state());
             folder = fields.text("folder", "");
             drivers = fields.flag("installDrivers", false) || virtioWin != null;
+            encrypted = fields.flag("encrypted", false);
             diskBus = fields.text("diskBus", "");
             nicModel = fields.text("nicModel", "");
         }
 
-        /** Changes nothing. */
-        ImportOrder order(Context context, VsphereVm source, StoredLogin login, ImportOrder.Release release)
+        /** A preview changes nothing. */
+        ImportOrder order(
+                Context context, VsphereVm source, StoredLogin login, ImportOrder.Release release, boolean preview)
                 throws InterruptedException {
             if (!source.shared().isEmpty()) {
                 throw VsphereText.SHARED_NEEDS_WAVE.asDiskKind(
                         source.name(), source.group().names());
             }
             boolean atOnce = release == ImportOrder.Release.SHUT_DOWN;
-            Api.NewVm definition =
-                    source.definition(name, _ -> datastore, networks).folder(folder);
+            Api.NewVm definition = source.definition(name, _ -> datastore, networks)
+                    .folder(folder)
+                    .encrypted(encrypted ? true : null);
             State state = loop.state();
             ImportOrder order = plans.order(
                     loop,
                     state,
                     source.original(login),
                     ImportPlans.withDevices(definition, diskBus, nicModel),
-                    new ImportPlans.Way(Doorkeeper.name(context), release, atOnce, atOnce, drivers, virtioWin));
+                    new ImportPlans.Way(
+                            Doorkeeper.name(context), release, atOnce, atOnce, drivers, virtioWin, preview));
             if (atOnce) {
                 plans.requireStart(state, Map.of(order, source));
             }

@@ -210,6 +210,7 @@ final class VmImport implements Follower {
         // Before the shutdown, because the guest is down from then on.
         bear(() -> {
             add(order.volumes());
+            order.volumes().forEach(parts.works()::awaitKey);
             awaitOverlays();
         });
         if (original().baseline() == null) {

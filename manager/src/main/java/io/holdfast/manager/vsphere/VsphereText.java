@@ -154,6 +154,9 @@ enum VsphereText {
     NO_DIRECTORY(
             "A VM starts at once only in a shared directory, and {0} is none. Choose one, and migrate the disks later. Or copy the VM in full.",
             "只有共享目录上的虚拟机才能立即启动，而 {0} 不是。请选择共享目录，之后再迁移磁盘；或完整复制该虚拟机。"),
+    ENCRYPTED_DRIVERS(
+            "Drivers can't be installed into an encrypted VM. Import it without them, or encrypt it afterwards.",
+            "无法向加密的虚拟机安装驱动。请在导入时不安装驱动，或在导入后再加密。"),
     AT_ONCE_DRIVERS(
             "Drivers can't be installed in a VM that starts at once. Install them in vSphere first, or copy the VM in full.",
             "立即启动的虚拟机无法安装驱动。请先在 vSphere 中安装，或完整复制该虚拟机。"),

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether each VM of a wave can come, and whether all can together. It changes nothing. */
+/** Finds out whether each VM of a wave can come, and whether all can together. It stores only new keys. */
 final class WaveCheck {
     private static final String TEST = "-test";
 
@@ -70,7 +70,7 @@ final class WaveCheck {
                         new Api.WaveCheck.VmsItem().vm(member.vm()).group(group);
                 try {
                     VsphereVm source = inventory.vm(member.vm());
-                    ImportOrder order = order(later, source, source.original(present), member, test);
+                    ImportOrder order = order(later, source, source.original(present), member, purpose);
                     List<Words> notes = new ArrayList<>(preflight.pass(
                             source,
                             test ? ImportOrder.Release.SNAPSHOT : ImportOrder.Release.SHUT_DOWN,
@@ -116,7 +116,9 @@ final class WaveCheck {
         }
     }
 
-    private ImportOrder order(State state, VsphereVm source, Original original, WavePlan.Member member, boolean test) {
+    private ImportOrder order(
+            State state, VsphereVm source, Original original, WavePlan.Member member, Purpose purpose) {
+        boolean test = purpose == Purpose.TEST;
         WavePlan plan = wave.plan();
         if (orders.keySet().stream().anyMatch(other -> other.source().id().equals(original.id()))) {
             throw VsphereText.WAVE_TWICE.refusal(original.name());
@@ -148,14 +150,19 @@ final class WaveCheck {
         // The wave itself shuts the originals down, and starts the VMs, in its order.
         ImportOrder.Release release = test && !source.off() ? ImportOrder.Release.SNAPSHOT : ImportOrder.Release.OFF;
         ImportOrder order = plans.order(
-                loop, state, original, definition, new ImportPlans.Way(actor, release, atOnce, false, false, null));
+                loop,
+                state,
+                original,
+                definition,
+                new ImportPlans.Way(actor, release, atOnce, false, false, null, purpose == Purpose.REPORT));
         imports.requireFree(order);
         return order;
     }
 
     private Api.NewVm definition(VsphereVm source, WavePlan.Member member, String name, List<String> networks) {
         Api.NewVm plain = source.definition(name, wave.plan()::datastoreFor, networks)
-                .folder(wave.plan().folder());
+                .folder(wave.plan().folder())
+                .encrypted(wave.plan().encrypted() ? true : null);
         for (VsphereVm.FlatDisk disk : source.shared()) {
             if (shared.get(disk.place()) instanceof Volume volume) {
                 plain.disks().get(source.disks().indexOf(disk)).volume(volume.file());

@@ -33,7 +33,8 @@ record WavePlan(
         String folder,
         String testNetwork,
         int pauseSeconds,
-        boolean fullCopy) {
+        boolean fullCopy,
+        boolean encrypted) {
     private static final int MOST_VMS = 50;
     private static final int USUAL_PAUSE_SECONDS = 30;
     private static final int LONGEST_PAUSE_SECONDS = 3600;
@@ -79,7 +80,8 @@ record WavePlan(
                 fields.text("folder", ""),
                 fields.text("testNetwork", ""),
                 pause,
-                fields.flag("fullCopy", false));
+                fields.flag("fullCopy", false),
+                fields.flag("encrypted", false));
         Stream.concat(
                         plan.datastores.values().stream(),
                         Stream.of(plan.datastore).filter(name -> !name.isEmpty()))

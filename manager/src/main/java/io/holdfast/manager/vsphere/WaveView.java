@@ -29,6 +29,7 @@ record WaveView(Tasks tasks, State state, Wave wave) {
                 .testNetwork(plan.testNetwork())
                 .pauseSeconds(plan.pauseSeconds())
                 .fullCopy(plan.fullCopy())
+                .encrypted(plan.encrypted())
                 .stage(Texts.code(wave.stage()))
                 .sinceMillis(wave.sinceMillis())
                 .testedMillis(wave.testedMillis() == 0 ? null : wave.testedMillis())
