@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from . import vm_settings, volumes
-from .manager import Json, Manager
+from .manager import Json, Manager, Refusal
 from .task import GIB, Task, given, times
 
 TEXT = {"type": "str"}
 TEXTS = {"type": "list", "elements": "str"}
 OPTIONS: Json = {
     "clone_of": TEXT,
+    "encrypted": {"type": "bool"},
     "firmware_volume": TEXT,
     "disks": {
         "type": "list",
@@ -46,6 +47,7 @@ def request(manager: Manager, options: Json) -> Json:
         name=options["name"],
         cluster=options["cluster"],
         copyOf=options["clone_of"],
+        encrypted=options["encrypted"] or None,
         firmwareVolume=options["firmware_volume"],
         disks=disks and [_disk(manager, disk) for disk in disks],
         nics=nics and [given(**nic) for nic in nics],
@@ -71,6 +73,15 @@ def _cloud_init(seed: Json) -> Json:
         userData=seed["user_data"],
         network=network or None,
     )
+
+
+def require_encryption(task: Task, vm: Json) -> None:
+    """A playbook that asks for encryption must not pass over plain disks."""
+    wanted, present = task.options["encrypted"], vm.get("encryption", "none")
+    if wanted and present != "full":
+        raise Refusal(f"{vm['name']} has unencrypted disks. Shut it down, and run: holdfast vm encrypt {vm['name']}")
+    if wanted is False and present != "none":
+        task.warn(f"{vm['name']} is encrypted, and stays so.")
 
 
 def warn_of_unmet(task: Task, vm: Json) -> None:

@@ -36,6 +36,7 @@ options:
   contact: {description: Whom to ask about it., type: str}
   firmware: {description: Set when it is made., type: str, choices: [bios, uefi, secure-boot]}
   machine: {description: Set when it is made., type: str, choices: [q35, pc]}
+  encrypted: {description: Its disks and its TPM state are encrypted. Set when it is made., type: bool}
   tpm: {description: It has a TPM 2.0., type: bool}
   windows: {description: Its hardware suits Windows., type: bool}
   boot_order: {description: What the firmware tries., type: list, elements: str, choices: [disk, cdrom, network]}
@@ -139,6 +140,7 @@ def work(task: Task) -> Json:
         if task.check_mode:
             return {}
     else:
+        new_vm.require_encryption(task, vm)
         new_vm.warn_of_unmet(task, vm)
     where = path("vms", vm["id"])
     changes = vm_settings.changes(task, vm)

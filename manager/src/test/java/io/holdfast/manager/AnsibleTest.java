@@ -27,6 +27,27 @@ class AnsibleTest {
     }
 
     @Test
+    void aNewVmIsEncryptedAndAPlainOneDoesNotPassAsSuch(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            rig.allowEncryption();
+            rig.send(
+                    "POST",
+                    "/vms",
+                    "{'name': 'plain', 'cpuCores': 1, 'memoryBytes': 134217728, 'disks': [{'datastore': 'store', 'sizeBytes': 1048576}]}");
+            String said = new Ansible(rig).playbook("""
+                    - hosts: localhost
+                      gather_facts: false
+                      tasks:
+                        - holdfast.cluster.vm:
+                            {name: a, cpu_cores: 1, memory_mib: 128, encrypted: true, disks: [{datastore: store, size_gib: 1}]}
+                        - holdfast.cluster.vm: {name: plain, encrypted: true}
+                    """).fails();
+            assertThat(said).contains("holdfast vm encrypt plain");
+            assertThat(rig.vm("a", "/encryption")).isEqualTo("full");
+        }
+    }
+
+    @Test
     void aSharedDiskOutlivesItsFirstMember(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
             new Ansible(rig).playbook("""

@@ -115,6 +115,13 @@ final class AutomationRig implements AutoCloseable {
         return RolesTest.sessionOf(manager, name);
     }
 
+    void allowEncryption() {
+        String key = send("POST", "/encryption/recovery-key", null)
+                .path("recoveryKey")
+                .asText();
+        send("PUT", "/encryption/recovery-key", "{'recoveryKey': '" + key + "'}");
+    }
+
     JsonNode get(String path) {
         return send("GET", path, null);
     }

@@ -33,10 +33,14 @@ class OpenTofuTest {
     }
 
     @Test
-    void aSharedVolumeIsGivenToTwoVmsAndNoImportedVmOwnsIt(@TempDir Path folder) throws Exception {
+    void anEncryptedSharedVolumeIsGivenToTwoVmsAndNoImportedVmOwnsIt(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
-            Tofu tofu = new Tofu(rig).write(AutomationRig.example("shared-disks", "hcl", 0));
+            rig.allowEncryption();
+            Tofu tofu = new Tofu(rig)
+                    .write(AutomationRig.example("shared-disks", "hcl", 0)
+                            .replaceAll("(?m)^resource .*", "$0\n  encrypted = true"));
             tofu.apply().succeeds();
+            assertThat(rig.vm("rac1", "/encryption")).isEqualTo("full");
             assertThat(rig.get("/vms/rac1").at("/disks/1/sharedWith/0/name").asText())
                     .isEqualTo("rac2");
             tofu.plansNothing();

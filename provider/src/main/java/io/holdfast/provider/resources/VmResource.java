@@ -55,6 +55,7 @@ record VmResource(Connection manager) implements Resource {
         }
         VmDisks.plan(change);
         VmNics.plan(change);
+        Encryption.plan(change);
     }
 
     @Override
@@ -67,6 +68,7 @@ record VmResource(Connection manager) implements Resource {
         List<ObjectNode> nics = Values.blocks(planned, "nic");
         Api.NewVm request = new Api.NewVm(fields)
                 .cluster(planned.path("cluster").textValue())
+                .encrypted(Encryption.asked(planned))
                 .firmwareVolume(planned.path("firmware_volume").textValue())
                 .disks(disks.stream()
                         .map(disk -> VmDisks.request(manager, disk))
@@ -336,13 +338,14 @@ record VmResource(Connection manager) implements Resource {
                                 Values.text(known, "cluster"),
                                 vm.cluster().name(),
                                 vm.cluster().id()))
+                .put("encrypted", vm.encryption().equals("full"))
                 .put("folder", folder(vm, known))
                 .put("cdrom", cdrom(vm, volumes, known))
                 .put("power", lingers ? "stopping" : vm.desired());
         if (Values.text(known, "cpu_model").equals("auto")) {
             state.put("cpu_model", "auto");
         }
-        Drift.note(known, state, "cluster", "tpm");
+        Drift.note(known, state, "cluster", "tpm", "encrypted");
         new DiskStates(manager, vm, volumes).write(known, state);
         state.set("nic", VmNics.state(vm, known));
         return withEmptyDisplayName(state, known);

@@ -75,6 +75,8 @@ final class VmSchema {
                             .oneOf("q35", "pc")
                             .kept()
                             .at("/hardware/machine"),
+                    flag("encrypted", "Its disks and its TPM state are encrypted. Set when it is made.")
+                            .kept(),
                     flag("tpm", "It has a TPM 2.0.").kept().at("/hardware/tpm"),
                     text("firmware_volume", "A new VM begins with the TPM that a destroyed one has left there."),
                     flag("windows", "Its hardware suits Windows.").kept().at("/hardware/windows"),

@@ -37,6 +37,8 @@ record VolumeResource(Connection manager) implements Resource {
                     .oneOf(VmDisks.UNSHARED, "multi-writer")
                     .orElse(VmDisks.UNSHARED)
                     .at("/sharing"),
+            flag("encrypted", "Set when it is made. A copy of an encrypted volume is encrypted.")
+                    .kept(),
             text("url", "It is fetched from this web server."),
             text("checksum", "The SHA-1, SHA-256 or SHA-512 of what is fetched."),
             text("copy_of", "It is a copy of this volume. An image of a VM's first disk is a template."),
@@ -83,6 +85,7 @@ record VolumeResource(Connection manager) implements Resource {
                             + ". Take this resource out of the state, and import that volume.");
         }
         change.guard("name", "datastore", "image", "sharing");
+        Encryption.plan(change);
         for (String origin : List.of("url", "checksum", "copy_of")) {
             change.guardOrigin(origin, change.prior().path(origin), planned.path(origin));
         }
@@ -106,6 +109,7 @@ record VolumeResource(Connection manager) implements Resource {
                 new Api.Datastore(manager.get(ApiClient.path("datastores", Values.text(planned, "datastore"))));
         Api.NewVolume request = new Api.NewVolume(SCHEMA.request(planned).without("sharing"))
                 .sharing(VmDisks.sharing(planned))
+                .encrypted(Encryption.asked(planned))
                 .cluster(datastore.cluster().id())
                 .datastore(datastore.id())
                 .url(planned.path("url").textValue())
@@ -159,9 +163,11 @@ record VolumeResource(Connection manager) implements Resource {
         Api.Reference datastore = volume.datastore();
         ObjectNode state = SCHEMA.state(answer, known)
                 .put("id", volume.id())
+                .put("encrypted", volume.encrypted())
                 .put("replaced_by", volume.replacedBy().name())
                 .put("datastore", Values.spelled(Values.text(known, "datastore"), datastore.name(), datastore.id()));
-        return VmResource.withEmptyDisplayName(Drift.note(known, state, "name", "datastore", "size_gib"), known);
+        return VmResource.withEmptyDisplayName(
+                Drift.note(known, state, "name", "datastore", "size_gib", "encrypted"), known);
     }
 
     @Override

@@ -53,6 +53,16 @@ class PlansTest {
                 .containsKey("Replication ends");
     }
 
+    @Test
+    void encryptionNeverMakesAThingAnew() {
+        refused(DISKS + ", 'encrypted': true, 'allow_data_loss': true", "holdfast vm encrypt");
+        assertThat(vm(DISKS + ", 'encrypted': false").replacing()).isEmpty();
+        String encrypted = PRIOR.replace("'tpm'", "'encrypted': true, 'tpm'");
+        assertThat(plan("vm", encrypted, DISKS).differs("encrypted")).isFalse();
+        assertThatThrownBy(() -> plan("vm", encrypted, DISKS + ", 'encrypted': false"))
+                .hasMessageContaining("stays so");
+    }
+
     /** A question mark stands for an unknown value. */
     private static JsonNode parse(String text) {
         JsonNode tree = Json.parse(text.replace('\'', '"'));
