@@ -4,6 +4,7 @@ import io.holdfast.cli.access.AccountCommands;
 import io.holdfast.cli.access.AuditCommands;
 import io.holdfast.cli.access.CertificateCommands;
 import io.holdfast.cli.access.DirectoryCommands;
+import io.holdfast.cli.access.EncryptionCommands;
 import io.holdfast.cli.access.LoginCommand;
 import io.holdfast.cli.access.LogoutCommand;
 import io.holdfast.cli.access.OpenIdCommands;
@@ -188,6 +189,7 @@ public final class Main {
         commands.put("openid", () -> new OpenIdCommands(root));
         commands.put("audit", () -> new AuditCommands(root));
         commands.put("certificate", () -> new CertificateCommands(root));
+        commands.put("encryption", () -> new EncryptionCommands(root));
         commands.put("token", () -> new TokenCommands(root));
         commands.put("support", () -> new SupportCommands(root));
         commands.put("help", () -> new HelpCommand(root));

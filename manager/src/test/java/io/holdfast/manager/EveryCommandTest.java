@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
+import io.holdfast.manager.keys.PlayedKeyServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -149,16 +150,30 @@ class EveryCommandTest {
         GreenMail mail = new GreenMail(new ServerSetup(0, "127.0.0.1", "smtp").dynamicPort());
         mail.start();
         try (RealDirectory directory = new RealDirectory(folder.resolve("ldap"));
+                PlayedKeyServer kmip = new PlayedKeyServer(Files.createDirectory(folder.resolve("kmip")));
                 OpenIdProvider provider = new OpenIdProvider()) {
             typeInEveryForm(
                     "daily",
                     dailyWork(),
                     Map.of(
-                            "web", "http://127.0.0.1:" + web.getAddress().getPort(),
-                            "smtp", "127.0.0.1:" + mail.getSmtp().getPort(),
-                            "ldap", "ldaps://localhost:" + directory.tlsPort,
-                            "pem", folder.resolve("ldap").toString(),
-                            "issuer", provider.issuer()));
+                            "web",
+                            "http://127.0.0.1:" + web.getAddress().getPort(),
+                            "smtp",
+                            "127.0.0.1:" + mail.getSmtp().getPort(),
+                            "ldap",
+                            "ldaps://localhost:" + directory.tlsPort,
+                            "pem",
+                            folder.resolve("ldap").toString(),
+                            "kmip",
+                            kmip.address(),
+                            "kmipca",
+                            kmip.ca().toString(),
+                            "kmipclient",
+                            kmip.certificate().toString(),
+                            "kmipkey",
+                            kmip.key().toString(),
+                            "issuer",
+                            provider.issuer()));
         } finally {
             web.stop(0);
             mail.stop();

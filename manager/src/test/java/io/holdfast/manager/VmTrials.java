@@ -3,6 +3,8 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
 /** For {@link EveryCommandTest}: virtual machines, their disks, networks and backups. */
 final class VmTrials {
@@ -21,6 +23,8 @@ final class VmTrials {
 
         copies(trials);
         folders(trials);
+        keys(trials);
+        encryptedVms(trials);
     }
 
     private static void volumes(Trials trials) {
@@ -294,6 +298,44 @@ final class VmTrials {
         trials.type("datastore forget third --confirm third", "third");
     }
 
+    private static void saveRecoveryKey(Trials trials) {
+        trials.type("encryption create-recovery-key --output $here/recovery.key", "recovery.key");
+        trials.type("encryption confirm-recovery-key --file $here/recovery.key");
+    }
+
+    private static void keys(Trials trials) {
+        trials.type("encryption show", "create-recovery-key");
+        trials.type("encryption create-recovery-key", "HFRK1");
+        trials.type("encryption confirm-recovery-key", "HFRK1")
+                .reads("mistyped\n")
+                .exits(4);
+        saveRecoveryKey(trials);
+        trials.then(typist -> assertThat(Files.getPosixFilePermissions(typist.folder.resolve("recovery.key")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+        trials.type("encryption set-key-server $kmip --ca $kmipca --certificate $kmipclient --key $kmipkey", "$kmip");
+        trials.type("encryption rotate");
+        trials.type("encryption show", "KMIP $kmip");
+        trials.type("encryption unlock --file $here/recovery.key");
+        trials.type("encryption remove-key-server");
+    }
+
+    private static void encryptedVms(Trials trials) {
+        trials.type("vm create payroll --memory 64MiB --disk shared:16MiB", "payroll");
+        trials.type("vm encrypt payroll", "volume delete payroll-disk0-old");
+        trials.type("volume delete payroll-disk0-old", "payroll");
+        trials.type("vm create vault --memory 64MiB --disk shared:16MiB --encrypted", "vault");
+        trials.type("import $here/debian.iso --name sealed --memory 64MiB --datastore shared --encrypted", "sealed");
+        trials.type("vm export sealed $here/sealed.ova", "--decrypt").exits(4);
+        trials.type("vm export sealed $here/sealed.ova --decrypt", "sealed.ova");
+        for (String vm : List.of("payroll", "vault", "sealed")) {
+            trials.await("/vms/" + vm, "/encryption", "full");
+            trials.type("vm delete " + vm + " --disks", vm).untilTaken();
+        }
+        trials.type("volume create secrets 1MiB --datastore shared --encrypted", "secrets");
+        trials.await("/volumes/secrets", "/encrypted", "true");
+        trials.type("volume delete secrets", "secrets");
+    }
+
     private static void folders(Trials trials) {
         trials.type("folder create '/Веб магазин' --max-vms 1 --max-memory 1GiB", "/Веб магазин");
         trials.type("folder create 'Веб магазин/test'", "/Веб магазин/test");
@@ -330,7 +372,9 @@ final class VmTrials {
         trials.type("import vm web --preview --nic business" + LOGIN, "DC0_DVPG0", "BIOS UUID", "B/s");
         trials.then(
                 typist -> assertThat(typist.manager().get("/imports").items()).isEmpty());
-        trials.type("import vm 'old shop' --name shop --nic business" + LOGIN, "shop");
+        saveRecoveryKey(trials);
+        trials.type("import vm 'old shop' --name shop --nic business --encrypted" + LOGIN, "shop");
+        trials.await("/vms/shop", "/encryption", "full");
         trials.await("/vms/shop", "/displayName", "old shop");
         trials.then(typist -> {
             typist.agents.transfers.unattended = false;
@@ -390,13 +434,14 @@ final class VmTrials {
         trials.await("/waves/move", "/vms/0/state", "copying");
         trials.type("wave cancel move", "root");
 
-        trials.type(plan + " --pause 0", "move");
+        trials.type(plan + " --pause 0 --encrypted", "move");
         trials.type("wave check move", "store", "1 MiB");
         trials.type("wave test move", "store-test", "wave end-test move");
         trials.type("wave list", "move", "$vcenter");
         trials.type("wave end-test move", "move");
         trials.type("wave cut-over move --yes", "store", "wave show move");
         trials.awaitVm("store", "running");
+        trials.await("/vms/store", "/encryption", "full");
         trials.then(typist -> typist.agents.repository.slowCopy = false);
         trials.await("/waves/move", "/vms/0/state", "started");
         trials.type("wave show move", "DC0_DVPG0=business", "store");

@@ -15,6 +15,7 @@ import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.vms.VmHardware;
 import io.holdfast.cli.vms.VmStart;
+import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,6 +112,9 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Mixin
     ImportDrivers drivers = new ImportDrivers();
+
+    @Mixin
+    EncryptionOption encryption = new EncryptionOption();
 
     @Mixin
     VmStart then = new VmStart();
@@ -228,6 +232,10 @@ public final class ImportCommand implements Callable<Integer> {
 
     private Checked check(Session session, Api.ApplianceVm source, String store) {
         if (drivers.wanted()) {
+            if (encryption.given() != null) {
+                throw root.wrong(
+                        "drivers can't be installed into an encrypted VM; import it without them, or use vm encrypt afterwards");
+            }
             if (source.disks().stream().anyMatch(disk -> disk.file().isEmpty())) {
                 throw root.wrong("drivers can't be installed where a disk is empty; import it without them");
             }
@@ -273,8 +281,9 @@ public final class ImportCommand implements Callable<Integer> {
                         .mapToLong(Api.FileStretch::length)
                         .sum();
                 var content = new VolumeWork.Content(() -> files.open(disk.pieces()), length, disk.query());
+                Api.NewVolume kind = new Api.NewVolume().image(false).encrypted(encryption.given());
                 Api.Volume sent = Json.parse(
-                        work.send(session, content, store, vm.volumes().get(index), false), Api.Volume::new);
+                        work.send(session, content, store, vm.volumes().get(index), kind), Api.Volume::new);
                 made.put(sent.id(), sent.name());
                 disks.set(index, new Api.NewDisk().datastore(store).volume(sent.id()));
             }
@@ -307,6 +316,7 @@ public final class ImportCommand implements Callable<Integer> {
                 .cpuCores(cpuCores != null ? cpuCores : source.cpuCores())
                 .memoryBytes(memory != null ? root.size("--memory", memory, Bytes::ofDevice) : source.memoryBytes())
                 .nics(cards.isEmpty() ? null : cards)
+                .encrypted(encryption.given())
                 .hardware(hardware);
     }
 

@@ -9,6 +9,7 @@ import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.vms.VmStart;
+import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -75,6 +76,9 @@ final class VsphereVmImport implements Callable<Integer> {
     ImportDrivers drivers = new ImportDrivers();
 
     @Mixin
+    EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     VmStart then = new VmStart();
 
     @Override
@@ -103,6 +107,7 @@ final class VsphereVmImport implements Callable<Integer> {
                 .cluster(store.cluster().name())
                 .datastore(store.id())
                 .folder(folder)
+                .encrypted(encryption.given())
                 .startAtOnce(Given.flag(atOnce))
                 .diskBus(devices.diskBus)
                 .nicModel(devices.nicModel)
@@ -120,7 +125,12 @@ final class VsphereVmImport implements Callable<Integer> {
                 .mayRun(true)
                 .estimate(true);
         // Without a place here, it tells which networks the VM needs.
-        if (!nics.isEmpty() || !datastore.isEmpty() || !name.isEmpty() || folder != null || drivers.wanted()) {
+        if (!nics.isEmpty()
+                || !datastore.isEmpty()
+                || !name.isEmpty()
+                || folder != null
+                || drivers.wanted()
+                || encryption.given() != null) {
             body.setAll(request(root, session));
         }
         return session.show(

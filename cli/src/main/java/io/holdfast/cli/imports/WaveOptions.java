@@ -5,6 +5,7 @@ import io.holdfast.cli.client.Given;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,6 +67,9 @@ final class WaveOptions {
     boolean fullCopy;
 
     @Mixin
+    EncryptionOption encryption = new EncryptionOption();
+
+    @Mixin
     ImportDevices devices = new ImportDevices();
 
     /** Without the login. */
@@ -82,6 +86,7 @@ final class WaveOptions {
                 .datastores(pairs(datastores))
                 .datastore(Given.text(others))
                 .folder(folder)
+                .encrypted(encryption.given())
                 .testNetwork(testNetwork)
                 .pauseSeconds(pauseSeconds)
                 .fullCopy(Given.flag(fullCopy));

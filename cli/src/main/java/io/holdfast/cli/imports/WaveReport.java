@@ -46,6 +46,7 @@ record WaveReport(Session session) {
                 .add("networks", mapped(wave.networks(), ""))
                 .add("testNetwork", wave.testNetwork())
                 .add("folder", wave.folder())
+                .add("encrypted", wave.encrypted() ? session.words().of("yes") : "")
                 .add("pause", wave.pauseSeconds() + " s")
                 .add("waveStart", wave.fullCopy() ? session.words().of("wave.afterCopy") : "")
                 .add("problem", new Cell(session.words().text(wave.failure()), Style.BAD))

@@ -69,13 +69,19 @@ final class DiskExportCommands implements Runnable {
                             required = true,
                             description =
                                     "Gets ca-cert.pem, client-cert.pem and client-key.pem, which replace those of a former export")
-                    Path certificates)
+                    Path certificates,
+            @Option(
+                            names = "--decrypt",
+                            description = "Needed for an encrypted VM: the client reads its data unencrypted")
+                    boolean decrypt)
             throws IOException {
         Session session = root().session();
         Path folder = certificates.toAbsolutePath().normalize();
         prepare(folder);
-        Api.OpenDiskExportRequest body =
-                new Api.OpenDiskExportRequest().client(client).since(Given.text(since));
+        Api.OpenDiskExportRequest body = new Api.OpenDiskExportRequest()
+                .client(client)
+                .since(Given.text(since))
+                .decrypt(Given.flag(decrypt));
         String answer = session.waitingFor(
                 vm, () -> session.api().post(ApiClient.path("vms", vm, "disk-exports"), body.json()));
         Api.DiskExport export = Json.parse(answer, Api.DiskExport::new);

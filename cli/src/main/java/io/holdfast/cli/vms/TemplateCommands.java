@@ -10,6 +10,7 @@ import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeProgress;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +124,7 @@ public final class TemplateCommands implements Runnable {
                     @Nullable
                     List<String> nics,
             @Mixin VmFirmware state,
+            @Mixin EncryptionOption encryption,
             @Mixin VmGuest guest,
             @Mixin VmStart then) {
         if (guest.image != null) {
@@ -139,6 +141,7 @@ public final class TemplateCommands implements Runnable {
                 .firstDiskBytes(diskSize == null ? null : root.size("--disk-size", diskSize, Bytes::ofDevice))
                 .nics(nics == null ? null : nics.stream().map(VmCommands::nic).toList());
         state.put(body);
+        body.encrypted(encryption.given());
         guest.put(root, session, body);
         return then.follow(session, session.api().post("/vms", body.json()));
     }

@@ -10,6 +10,7 @@ import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.services.GuestEnd;
+import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Parameters;
         description = "Virtual machines: where they run, and their recovery",
         subcommands = {
             VmAdapter.class,
+            VmEncryption.class,
             VmSuspension.Suspend.class,
             VmSuspension.Resume.class,
             VmSuspension.Discard.class
@@ -43,7 +45,7 @@ public final class VmCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, reboot, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, export, accept or delete");
+                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, reboot, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, encrypt, export, accept or delete");
     }
 
     @Command(name = "list", description = "All VMs")
@@ -105,6 +107,7 @@ public final class VmCommands implements Runnable {
             @Mixin VmLimits limits,
             @Mixin VmSettings settings,
             @Mixin VmFirmware state,
+            @Mixin EncryptionOption encryption,
             @Mixin VmGuest guest,
             @Mixin VmStart then) {
         Api.OperatingSystem os = OperatingSystems.defaults(root, system, guest.image);
@@ -138,6 +141,7 @@ public final class VmCommands implements Runnable {
                 .setAll(devices.given());
         body.hardware(hardware.json().isEmpty() ? null : hardware).setAll(settings.given());
         state.put(body);
+        body.encrypted(encryption.given());
         guest.put(root, session, body);
         return then.follow(session, session.api().post("/vms", body.json()));
     }
@@ -160,10 +164,12 @@ public final class VmCommands implements Runnable {
                     String datastore,
             @Option(names = "--disconnected", description = "With its network adapters disconnected") boolean offline,
             @Mixin VmFirmware state,
+            @Mixin EncryptionOption encryption,
             @Mixin VmGuest guest,
             @Mixin VmStart then) {
         Api.NewVm body = naming.body(name).copyOf(model).datastore(datastore).disconnected(offline ? true : null);
         state.put(body);
+        body.encrypted(encryption.given());
         if (guest.image != null) {
             throw root.wrong("a clone has the disks of the other VM; leave out --image");
         }
@@ -514,9 +520,11 @@ public final class VmCommands implements Runnable {
             footer = {"", "Example: vm export web1 web1.ova"})
     int export(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
-            @Parameters(paramLabel = "FILE", description = "A new file") Path file)
+            @Parameters(paramLabel = "FILE", description = "A new file") Path file,
+            @Option(names = "--decrypt", description = "Needed for an encrypted VM: the OVA is not encrypted")
+                    boolean decrypt)
             throws IOException {
-        return new VolumeWork(root).exportVm(name, file);
+        return new VolumeWork(root).exportVm(name, file, decrypt);
     }
 
     private static List<String> all(@Nullable List<String> repeated) {

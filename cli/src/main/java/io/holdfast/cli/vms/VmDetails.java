@@ -120,6 +120,7 @@ final class VmDetails {
                 .add("machineVersion", machine(vm.hardware()))
                 .add("firmware", firmware(vm.hardware()))
                 .add("firmwareVolume", place(vm.firmwareVolume()))
+                .add("encrypted", VmEncryption.shown(session, vm))
                 .add("bootOrder", order(vm.hardware()))
                 .add("cpuModel", vm.hardware().cpuModel())
                 .add("nestedVirtualization", flag(session, vm.hasNestedVirtualization(), vm.nestedVirtualization()))
@@ -146,6 +147,7 @@ final class VmDetails {
                     .line(session.terminal()
                             .paint(Style.WARNING, session.words().text(vm.unverified())));
         }
+        VmEncryption.printOriginals(session, vm);
         if (vm.withoutHugePages()) {
             warn(session, session.words().of("vm.withoutHugePages"));
         }

@@ -52,7 +52,8 @@ public final class VolumeCommands implements Runnable {
             @Option(names = "--format", paramLabel = "qcow2|raw", description = "Default: qcow2, and raw on Ceph")
                     @Nullable
                     String format,
-            @Mixin SharingOption sharing) {
+            @Mixin SharingOption sharing,
+            @Mixin EncryptionOption encryption) {
         long bytes;
         try {
             bytes = Bytes.ofDevice(size);
@@ -65,7 +66,8 @@ public final class VolumeCommands implements Runnable {
                 .name(name)
                 .sizeBytes(bytes)
                 .format(format)
-                .sharing(sharing.mode);
+                .sharing(sharing.mode)
+                .encrypted(encryption.given());
         String answer = session.api().post("/volumes", body.json());
         Api.Volume begun = Json.parse(answer, Api.Volume::new);
         return begun.stage().equals("creating")
@@ -83,7 +85,8 @@ public final class VolumeCommands implements Runnable {
             @Option(names = "--datastore", paramLabel = "NAME", description = "Default: where the other one is")
                     @Nullable
                     String datastore,
-            @Mixin SharingOption sharing) {
+            @Mixin SharingOption sharing,
+            @Mixin EncryptionOption encryption) {
         Session session = root.session();
         String where = datastore != null
                 ? datastore
@@ -91,8 +94,12 @@ public final class VolumeCommands implements Runnable {
                         .read(ApiClient.path("volumes", volume), Api.Volume::new)
                         .datastore()
                         .id();
-        Api.NewVolume body =
-                new Api.NewVolume().datastore(where).name(name).copyOf(volume).sharing(sharing.mode);
+        Api.NewVolume body = new Api.NewVolume()
+                .datastore(where)
+                .name(name)
+                .copyOf(volume)
+                .sharing(sharing.mode)
+                .encrypted(encryption.given());
         String id = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new)
                 .id();
         return VolumeProgress.end(session, VolumeProgress.follow(session, id, name), name);
@@ -160,8 +167,9 @@ public final class VolumeCommands implements Runnable {
             @Parameters(paramLabel = "VOLUME") String volume,
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--datastore", paramLabel = "NAME") @Nullable String datastore,
-            @Mixin SharingOption sharing) {
-        return copy(volume, name, datastore, sharing);
+            @Mixin SharingOption sharing,
+            @Mixin EncryptionOption encryption) {
+        return copy(volume, name, datastore, sharing, encryption);
     }
 
     @Command(name = "show", description = "One disk or ISO")
@@ -180,11 +188,14 @@ public final class VolumeCommands implements Runnable {
                             defaultValue = "",
                             description = "The SHA-1, SHA-256 or SHA-512 that the file must have")
                     String checksum,
-            @Mixin SharingOption sharing)
+            @Mixin SharingOption sharing,
+            @Mixin EncryptionOption encryption)
             throws IOException {
         work.requireReadable(file);
         Session session = root.session();
-        String answer = work.send(session, VolumeWork.Content.of(file, checksum), datastore, name, false, sharing.mode);
+        Api.NewVolume kind =
+                new Api.NewVolume().image(false).sharing(sharing.mode).encrypted(encryption.given());
+        String answer = work.send(session, VolumeWork.Content.of(file, checksum), datastore, name, kind);
         return session.done(answer, "volume.sent", name);
     }
 
@@ -198,7 +209,11 @@ public final class VolumeCommands implements Runnable {
             throws IOException {
         Session session = root.session();
         Api.Volume volume = work.download(session, name, file);
-        return session.done(volume.toString(), "volume.downloaded", file, volume.format());
+        return session.done(
+                volume.toString(),
+                volume.encrypted() ? "volume.downloadedEncrypted" : "volume.downloaded",
+                file,
+                volume.format());
     }
 
     @Command(name = "delete", description = "Deletes it with all that it holds; refused while a VM has it")

@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** What {@code holdfast volume} and {@code holdfast image} have in common. */
 public record VolumeWork(Holdfast root) {
@@ -101,6 +100,7 @@ public record VolumeWork(Holdfast root) {
                         .add("volumeFile", volume.file())
                         .add("size", Bytes.text(volume.sizeBytes()))
                         .add("format", volume.format())
+                        .add("encrypted", volume.encrypted() ? session.words().of("yes") : "")
                         .add("sharing", shared(volume) ? session.words().code(volume.sharing()) : "")
                         .add(
                                 "stage",
@@ -125,11 +125,15 @@ public record VolumeWork(Holdfast root) {
     }
 
     /** Saves a VM that is off as an OVA. */
-    public int exportVm(String name, Path file) throws IOException {
+    public int exportVm(String name, Path file, boolean decrypt) throws IOException {
         requireNew(file);
         Session session = root.session();
         Api.Vm vm = session.api().read(ApiClient.path("vms", name), Api.Vm::new);
-        download(session, ApiClient.path("vms", vm.id(), "ova", "content"), vm.name(), file);
+        download(
+                session,
+                ApiClient.path("vms", vm.id(), "ova", "content") + (decrypt ? "?decrypt=true" : ""),
+                vm.name(),
+                file);
         return session.done(vm.toString(), "vm.exported", vm.name(), file, Bytes.text(Files.size(file)));
     }
 
@@ -225,23 +229,20 @@ public record VolumeWork(Holdfast root) {
         requireReadable(file);
         Session session = root.session();
         String called = name.isEmpty() ? String.valueOf(file.getFileName()) : name;
-        return session.done(send(session, Content.of(file, checksum), datastore, called, true), "volume.sent", called);
+        String answer = send(session, Content.of(file, checksum), datastore, called, new Api.NewVolume().image(true));
+        return session.done(answer, "volume.sent", called);
     }
 
-    /** Announces a volume, sends it, and compares the checksums; what the manager says of it. */
-    public String send(Session session, Content content, String datastore, String called, boolean image)
+    /**
+     * Announces a volume, sends it, and compares the checksums; what the manager says of it.
+     *
+     * @param kind whether it is an image, shared or encrypted
+     */
+    public String send(Session session, Content content, String datastore, String called, Api.NewVolume kind)
             throws IOException {
-        return send(session, content, datastore, called, image, null);
-    }
-
-    String send(
-            Session session, Content content, String datastore, String called, boolean image, @Nullable String sharing)
-            throws IOException {
-        Api.NewVolume body = newVolume(session, datastore, called)
-                .sharing(sharing)
-                .sizeBytes(content.size())
-                .image(image)
-                .upload(true);
+        Api.NewVolume body =
+                newVolume(session, datastore, called).sizeBytes(content.size()).upload(true);
+        body.setAll(kind);
         String id = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new)
                 .id();
         try (Progress progress = session.progress()) {
