@@ -55,6 +55,16 @@ function performance() {
 const answers = {
   "/hosts/{host}/performance": performance(),
   "/vms/{vm}/performance": performance(),
+  "/encryption": {
+    state: "ready",
+    recoveryKeyId: "5c1e07a94b3d",
+    recoveryKeySavedAt: ago(900),
+    provider: "kmip",
+    keyServer: { addresses: ["kms1.example.com:5696"], keyId: "17", reachable: true },
+    rotatedAt: ago(70),
+    keys: 5,
+    encryptedVms: 4,
+  },
   "/authority": { subject: "CN=Holdfast lab", ends: ago(-80_000), step: "done" },
   "/audit": {
     items: vms.map((vm, id) => ({
@@ -483,6 +493,7 @@ const answers = {
 };
 
 export const dialogs = {
+  "/encryption": { "key-server": '[data-action="setServer"]' },
   "/vms/import": {
     "wave-plan": '[data-action="edit"]',
     "wave-cut-over": '[data-action="cutOver"]',

@@ -1,7 +1,9 @@
 // A person at the console. Controls are found by the keys of their texts, so a trial runs in either language.
+
 import assert from "node:assert/strict";
 import { registerHooks } from "node:module";
 import { join } from "node:path";
+import { keysEn, keysZh } from "../../src/i18n/keyTexts.ts";
 import { sitesEn, sitesZh } from "../../src/i18n/siteTexts.ts";
 import { wavesEn, wavesZh } from "../../src/i18n/waveTexts.ts";
 
@@ -22,6 +24,7 @@ function isAnswerTo(call) {
 export async function personAt(page, { base, locale, shots, limitMillis }) {
   const texts = {
     ...(await import(`../../src/i18n/${locale}.ts`))[locale],
+    keys: { en: keysEn, zh: keysZh }[locale],
     sites: { en: sitesEn, zh: sitesZh }[locale],
     waves: { en: wavesEn, zh: wavesZh }[locale],
   };

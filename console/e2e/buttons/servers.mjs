@@ -62,6 +62,20 @@ export async function ldapServer(folder) {
   return { url, base, reader, password, group, authority, [Symbol.dispose]: () => server.kill() };
 }
 
+/** PyKMIP's server, and what a client needs for it. */
+export async function keyServer(folder) {
+  const port = 5696;
+  const script = join(home, "lab/src/main/resources/io/holdfast/lab/encryption/key-server.sh");
+  // It forks, so it gets a process group of its own.
+  const server = spawn("bash", [script, folder, "127.0.0.1", String(port)], { detached: true, stdio: "ignore" });
+  while (!(await listens(port))) {
+    if (server.exitCode !== null) throw new Error(`PyKMIP has ended with code ${server.exitCode}`);
+    await pause(100);
+  }
+  const pem = (name) => readFileSync(join(folder, name), "utf8");
+  return { address: `127.0.0.1:${port}`, pem, [Symbol.dispose]: () => process.kill(-server.pid, "SIGKILL") };
+}
+
 function listens(port) {
   const socket = connect(port, "127.0.0.1");
   return once(socket, "connect")

@@ -221,6 +221,8 @@ export function adaptVm(source: Schemas["Vm"]): Vm {
     isReplica: !!source.replica,
     recoveryPlan: source.recoveryPlan,
     isSuspended: source.suspended === true && source.state === "stopped",
+    encryption: source.encryption === "none" ? undefined : source.encryption,
+    sharesDisks: source.disks.some(({ sharing = "none" }) => sharing !== "none"),
     hasFenceOrder: source.fence !== undefined,
     since: instant(source.since),
   };

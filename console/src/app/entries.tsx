@@ -76,6 +76,7 @@ const entries: readonly Entry[] = [
       { to: "/alarms", key: "alarms" },
       global("/management", "management"),
       global("/notifications", "notifications"),
+      global("/encryption", "encryption"),
       global("/accounts", "accounts", "security-officer"),
       global("/audit", "audit", "auditor"),
     ],

@@ -121,6 +121,11 @@ const notificationsRoute = createRoute({
   path: "/notifications",
   component: lazyRouteComponent(() => import("../notifications/NotificationsPage"), "NotificationsPage"),
 });
+const encryptionRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/encryption",
+  component: lazyRouteComponent(() => import("../encryption/EncryptionPage"), "EncryptionPage"),
+});
 const accountsRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/accounts",
@@ -272,6 +277,7 @@ export const router = createRouter({
     servicesRoute,
     drillsRoute,
     balanceRoute,
+    encryptionRoute,
     accountsRoute,
     auditRoute,
     passwordRoute,

@@ -48,6 +48,7 @@ export const sections: Record<string, string> = {
   "/events": "guides/daily-work#look",
   "/management": "guides/management-pair#look-after-a-pair",
   "/notifications": "guides/notifications",
+  "/encryption": "guides/encryption",
   "/accounts": "guides/accounts",
   "/audit": "guides/accounts#the-audit-log",
   "/password": "guides/accounts#a-second-factor-mfa",

@@ -4,6 +4,7 @@ import { alarmsEn } from "./alarmTexts";
 import { backupsEn } from "./backupTexts";
 import { datastoresEn } from "./datastoreTexts";
 import { devicesEn } from "./deviceTexts";
+import { encryptionEn } from "./encryptionTexts";
 import { frameEn } from "./frameTexts";
 import { listEn } from "./listTexts";
 import { networksEn, policyEn } from "./networkTexts";
@@ -38,6 +39,7 @@ export const en = {
     whatIf: "What if",
     backups: "VM backups",
     recovery: "Disaster recovery",
+    encryption: "Encryption",
     availability: "Availability",
     networks: "Networks",
     policy: "Policy",
@@ -273,6 +275,7 @@ export const en = {
   ...vmEn,
   ...vmPageEn,
   suspend: suspendEn,
+  encryption: encryptionEn,
   ...adminEn,
   ...frameEn,
   shutdown: shutdownEn,

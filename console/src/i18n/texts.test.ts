@@ -1,12 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { en as firstEn } from "./en";
 import { formats } from "./format";
+import { keysEn, keysZh } from "./keyTexts";
 import { sitesEn, sitesZh } from "./siteTexts";
 import { wavesEn, wavesZh } from "./waveTexts";
 import { zh as firstZh } from "./zh";
 
-const en = { ...firstEn, sites: sitesEn, waves: wavesEn };
-const zh = { ...firstZh, sites: sitesZh, waves: wavesZh };
+const en = { ...firstEn, keys: keysEn, sites: sitesEn, waves: wavesEn };
+const zh = { ...firstZh, keys: keysZh, sites: sitesZh, waves: wavesZh };
 
 function flat(texts: object, path = ""): [string, string][] {
   return Object.entries(texts).flatMap(([key, value]) =>

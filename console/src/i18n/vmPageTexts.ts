@@ -168,6 +168,8 @@ export const vmPageEn = {
     reservations: "SCSI reservations",
     reservationsMean: "For Windows failover clusters and fence_scsi. Choose the same in each VM.",
     with: "shared with",
+    notWith: "Not possible for a VM with a shared disk",
+    onlyCold: "A VM with a shared disk has no live migration.",
     danger: "Only for cluster software. Two guests that mount a plain file system destroy it.",
     first:
       "The VM must be off for its first shared disk. From then on it has no live migration, snapshots, backups or replication.",
@@ -397,6 +399,8 @@ export const vmPageZh: typeof vmPageEn = {
     reservations: "SCSI 预留",
     reservationsMean: "用于 Windows 故障转移群集和 fence_scsi。每台虚拟机的选择必须一致。",
     with: "共用的虚拟机：",
+    notWith: "带共享磁盘的虚拟机不支持此操作",
+    onlyCold: "带共享磁盘的虚拟机不能热迁移。",
     danger: "仅供集群软件使用。两个客户机同时挂载普通文件系统会将其损坏。",
     first: "添加第一块共享磁盘时虚拟机必须关机。此后它不能热迁移，也不能使用快照、备份和复制。",
     new: "新建磁盘",

@@ -5,6 +5,7 @@ import { backupsZh } from "./backupTexts";
 import { datastoresZh } from "./datastoreTexts";
 import { devicesZh } from "./deviceTexts";
 import type { Texts } from "./en";
+import { encryptionZh } from "./encryptionTexts";
 import { frameZh } from "./frameTexts";
 import { listZh } from "./listTexts";
 import { networksZh, policyZh } from "./networkTexts";
@@ -39,6 +40,7 @@ export const zh: Texts = {
     whatIf: "故障推演",
     backups: "虚拟机备份",
     recovery: "容灾",
+    encryption: "加密",
     availability: "可用性",
     networks: "网络",
     policy: "故障策略",
@@ -272,6 +274,7 @@ export const zh: Texts = {
   ...vmZh,
   ...vmPageZh,
   suspend: suspendZh,
+  encryption: encryptionZh,
   ...adminZh,
   ...frameZh,
   shutdown: shutdownZh,

@@ -4,6 +4,7 @@ import { useNetworks } from "../api/hosts";
 import { useLive } from "../api/store";
 import { nameRules, proposeName } from "../common/names";
 import { useWords } from "../common/Words";
+import { EncryptedField } from "../encryption/EncryptedField";
 import { useDirectories } from "../storage/volumes";
 import { DriverFields, type Drivers } from "./DriverFields";
 
@@ -12,6 +13,7 @@ export interface Target extends Drivers {
   cluster: string;
   datastore: string;
   networks: string[];
+  encrypted?: boolean;
 }
 
 interface Props<More> {
@@ -32,12 +34,16 @@ export function TargetForm<More = unknown>(props: Props<More>) {
   const { source, takesAnyName, offersDrivers = true, needsDirectory, isBusy, onImport, children } = props;
   const words = useWords();
   const stores = useDirectories().data?.filter((store) => store.sharedPath || !needsDirectory);
+  const [form] = Form.useForm();
+  // virt-v2v works on plain copies.
+  const isEncrypted = Form.useWatch("encrypted", form);
   const known = useNetworks();
   const { isKnown } = useLive();
   if (!stores || !isKnown) return null;
   const cards = (source.networks ?? []).map((name, slot) => ({ name, slot }));
   return (
     <Form<Target & More>
+      form={form}
       layout="vertical"
       disabled={isBusy}
       style={{ maxWidth: 480 }}
@@ -79,7 +85,8 @@ export function TargetForm<More = unknown>(props: Props<More>) {
         </Form.Item>
       ))}
       {children}
-      {offersDrivers ? <DriverFields /> : null}
+      <EncryptedField />
+      {offersDrivers && !isEncrypted ? <DriverFields /> : null}
       <Button type="primary" htmlType="submit" loading={isBusy}>
         {words.t("imports.title")}
       </Button>

@@ -22,6 +22,7 @@ function newVm(source: ApplianceVm, wanted: Wanted) {
     cluster,
     cpuCores,
     memoryBytes,
+    ...(wanted.encrypted ? { encrypted: true } : {}),
     disks: source.disks.map(({ sizeBytes }): Schemas["NewDisk"] => ({ datastore, sizeBytes })),
     nics: wanted.networks.map((network, slot) => {
       const mac = source.cards[slot]?.mac;
@@ -54,7 +55,7 @@ export async function takeVm(
       if (!disk.file) continue;
       const content = contentOf(files, disk);
       const volume = { cluster, datastore, name: volumes[index], sizeBytes: content.size, upload: true };
-      const { id } = unwrap("volume", await client.POST("/volumes", { body: volume }));
+      const { id } = unwrap("volume", await client.POST("/volumes", { body: { ...volume, encrypted: vm.encrypted } }));
       made.push(id);
       const tell = (share: number) => onProgress((sent + share * content.size) / total);
       await send(id, disk.query, content, { onProgress: tell, signal });

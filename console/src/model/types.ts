@@ -113,6 +113,9 @@ export interface Vm {
   isUnverified: boolean;
   /** It is stopped, and a start lets its guest go on from saved memory. */
   isSuspended?: boolean;
+  /** Left out: none of its disks is encrypted. */
+  encryption?: "partial" | "full";
+  sharesDisks?: boolean;
   isReplica?: boolean;
   /** The plan that replicates it. */
   recoveryPlan?: string;

@@ -82,10 +82,11 @@ function useColumns(withDatastore: boolean): Column<Volume>[] {
   const words = useWords();
   const formats = useFormats();
   const placed = new Set(useLive().vms.flatMap((vm) => (vm.hostId ? vm.id : [])));
-  const kind = (volume: Volume) =>
+  const use = (volume: Volume) =>
     isShared(volume)
       ? words.t("sharedDisk.kind")
       : words.t(volume.template ? "templates.kind" : `volume.${volumeKind(volume)}`);
+  const kind = (volume: Volume) => use(volume) + (volume.encrypted ? ` · ${words.t("encryption.full")}` : "");
   return [
     {
       title: words.t("table.name"),

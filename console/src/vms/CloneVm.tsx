@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Checkbox, Form, Select } from "antd";
 import { client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
+import { EncryptedField } from "../encryption/EncryptedField";
 import type { Vm } from "../model/types";
 import { DisplayNameField } from "./DisplayNameField";
 import { type Guest, GuestFields, guestRequest } from "./GuestFields";
@@ -13,6 +14,7 @@ interface Wanted extends Guest {
   displayName: string;
   datastore?: string;
   newTpm?: boolean;
+  encrypted?: boolean;
   disconnected?: boolean;
 }
 
@@ -36,6 +38,7 @@ export async function makeClone(vm: Pick<Vm, "id" | "clusterId">, wanted: Wanted
     copyOf: vm.id,
     ...(wanted.datastore ? { datastore: wanted.datastore } : {}),
     ...(wanted.disconnected ? { disconnected: true } : {}),
+    ...(wanted.encrypted ? { encrypted: true } : {}),
     ...guestRequest(wanted),
     ...(wanted.newTpm ? { tpmState: "new" as const } : {}),
   };
@@ -67,6 +70,7 @@ export function CloneDialog(props: DialogProps<Vm>) {
       <Form.Item name="disconnected" valuePropName="checked">
         <Checkbox>{words.t("devices.startDisconnected")}</Checkbox>
       </Form.Item>
+      <EncryptedField isInherited={!!vm.encryption} />
       <CloneGuest vm={vm.id} />
     </VmDialog>
   );

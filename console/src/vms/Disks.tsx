@@ -1,4 +1,4 @@
-import { Button, Checkbox, Form, InputNumber, Popconfirm, Radio, Select, Space, Table } from "antd";
+import { Button, Checkbox, Form, InputNumber, Popconfirm, Radio, Select, Space, Table, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { DatastoreLink } from "../common/links";
@@ -8,10 +8,10 @@ import { useFormats } from "../i18n/format";
 import { DiskSize } from "../storage/DiskSize";
 import { MoveDisk } from "../storage/MoveDisk";
 import { isShared, useUnusedVolumes } from "../storage/volumes";
+import { NewDiskFields, useDiskStores, VolumeField } from "./DiskFields";
 import { IfSeen } from "./IfSeen";
 import { AddSharedDisk, Sharing } from "./SharedDisk";
-import { bytesOf, gib, sizeRules } from "./sizes";
-import { useSupplies } from "./useSupplies";
+import { bytesOf, gib } from "./sizes";
 import { loadVolumes, useWork, type VmDetail } from "./useVmDetail";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
@@ -86,6 +86,7 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
                   <DatastoreLink datastore={disk.datastore} />
                 </IfSeen>
                 <span className="cell-note">{disk.volume}</span>
+                {disk.encrypted ? <Tag>{words.t("encryption.full")}</Tag> : null}
                 <Sharing disk={disk} />
               </>
             ),
@@ -124,32 +125,16 @@ interface NewDisk {
   allowReplaced?: boolean;
 }
 
-/** A running VM's host must reach the datastore, and below 5 % of free space nothing new is made there. */
-function takesDisk(vm: VmDetail, { id, hosts, space }: Partial<Schemas["Datastore"]>, isNew: boolean) {
-  const isReached =
-    !vm.host ||
-    !hosts ||
-    vm.disks.some((disk) => disk.datastore.id === id) ||
-    hosts.some(({ host, state }) => host.id === vm.host?.id && (state === "ok" || state === "degraded"));
-  return isReached && !(isNew && space && space.freeBytes < 0.05 * space.capacityBytes);
-}
-
 function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
   const words = useWords();
-  const formats = useFormats();
   const [isNew, setNew] = useState(true);
-  const supplies = useSupplies(vm.folder?.id, vm.cluster.id);
-  const stores = supplies.stores?.filter((store) => takesDisk(vm, store, isNew));
+  const { stores, initial } = useDiskStores(vm, isNew);
   const [chosenId, setChosenId] = useState<string>();
   const volumes = useUnusedVolumes(!isNew);
   const unused = (volumes.data ?? []).filter(
     (volume) => !isShared(volume) && stores?.some(({ id }) => id === volume.datastore.id),
   );
   const oldCopy = isNew ? undefined : unused.find(({ id, replaced }) => id === chosenId && replaced);
-  const age = ({ replaced, replacedBy }: Schemas["Volume"]) => {
-    if (!replaced) return [];
-    return [replacedBy ? words.t("volume.oldCopy", { name: replacedBy.name }) : words.t("volume.outdated")];
-  };
   const isAgreed = async (_: unknown, isTicked?: boolean) => {
     if (!isTicked) throw new Error(words.t("vmHardware.oldDataNeeded"));
   };
@@ -162,14 +147,8 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
     return unwrap("disk", await client.POST("/vms/{vm}/disks", { params: { path: { vm: vm.id } }, body }));
   };
   if (!stores) return null;
-  const usual = stores.find(({ id }) => id === vm.disks[0]?.datastore.id) ?? stores[0];
   return (
-    <VmDialog
-      {...props}
-      label={words.t("vmHardware.addDisk")}
-      initial={{ datastore: usual?.id, diskGib: 20 }}
-      send={send}
-    >
+    <VmDialog {...props} label={words.t("vmHardware.addDisk")} initial={initial} send={send}>
       <Form.Item>
         <Radio.Group
           value={isNew}
@@ -181,35 +160,9 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
         />
       </Form.Item>
       {isNew ? (
-        <div className="form-row">
-          <Form.Item name="diskGib" label={words.t("newVm.disk")} rules={sizeRules}>
-            <InputNumber />
-          </Form.Item>
-          <Form.Item
-            name="datastore"
-            label={words.t("volume.datastore")}
-            rules={[{ required: true, message: words.t("volume.noDirectory") }]}
-          >
-            <Select options={stores.map((store) => ({ value: store.id, label: store.name }))} />
-          </Form.Item>
-        </div>
+        <NewDiskFields stores={stores} />
       ) : (
-        <Form.Item
-          name="volume"
-          label={words.t("hardware.disk")}
-          extra={volumes.error?.message}
-          rules={[{ required: true }]}
-        >
-          <Select
-            showSearch={{ optionFilterProp: "label" }}
-            loading={volumes.isPending}
-            options={unused.map((volume) => ({
-              value: volume.id,
-              label: [volume.name, volume.datastore.name, formats.bytes(volume.sizeBytes), ...age(volume)].join(" · "),
-            }))}
-            onChange={setChosenId}
-          />
-        </Form.Item>
+        <VolumeField label={words.t("hardware.disk")} volumes={unused} loading={volumes} onChange={setChosenId} />
       )}
       {oldCopy ? (
         // The key takes the consent back when another copy is chosen.

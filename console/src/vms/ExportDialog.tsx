@@ -1,4 +1,5 @@
-import { Modal } from "antd";
+import { Checkbox, Modal } from "antd";
+import { useState } from "react";
 import { apiBase } from "../api/client";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
@@ -7,17 +8,27 @@ import type { Vm } from "../model/types";
 export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClose: () => void }) {
   const { t } = useWords();
   const vm = things[0] as Vm;
+  const [decrypts, setDecrypts] = useState(false);
   return (
     <Modal
       open
       width={480}
       title={t("vmAction.exportAsk", { name: vm.displayName })}
       okText={t("volumeAction.download")}
-      okButtonProps={{ href: `${apiBase}/vms/${vm.id}/ova/content`, download: true }}
+      okButtonProps={{
+        href: `${apiBase}/vms/${vm.id}/ova/content${decrypts ? "?decrypt=true" : ""}`,
+        download: true,
+        disabled: !!vm.encryption && !decrypts,
+      }}
       onOk={onClose}
       onCancel={onClose}
     >
-      {t("vmAction.exportMeans")}
+      <p>{t("vmAction.exportMeans")}</p>
+      {vm.encryption ? (
+        <Checkbox style={{ marginTop: 12 }} checked={decrypts} onChange={({ target }) => setDecrypts(target.checked)}>
+          {t("encryption.decrypt")}
+        </Checkbox>
+      ) : null}
     </Modal>
   );
 }

@@ -8,7 +8,8 @@ import { type DialogProps, VmDialog } from "./VmDialog";
 
 export function MoveDialog({ things: vms, onClose }: DialogProps<Vm>) {
   const words = useWords();
-  const [isCold, setCold] = useState(false);
+  const isOnlyCold = vms.every((vm) => vm.sharesDisks);
+  const [isCold, setCold] = useState(isOnlyCold);
   const choice = useHostChoice(vms, isCold ? "cold" : "live", async (vm, search, signal) => {
     const query = { live: !isCold, search };
     return unwrap("hosts", await client.GET("/vms/{vm}/move-targets", { params: { path: { vm }, query }, signal }));
@@ -32,10 +33,16 @@ export function MoveDialog({ things: vms, onClose }: DialogProps<Vm>) {
     >
       <p>
         {words.t("vmMove.here", { hosts: [...new Set(vms.map((vm) => vm.hostName))].join(", ") })}{" "}
+        {vms.some((vm) => vm.sharesDisks) ? `${words.t("sharedDisk.onlyCold")} ` : null}
         {words.t(isCold ? "vmMove.coldMeans" : "vmMove.liveMeans")}
       </p>
       <HostChoice of={choice} texts="vmMove" />
-      <Checkbox style={{ margin: "12px 0" }} checked={isCold} onChange={(event) => setCold(event.target.checked)}>
+      <Checkbox
+        style={{ margin: "12px 0" }}
+        checked={isCold}
+        disabled={isOnlyCold}
+        onChange={(event) => setCold(event.target.checked)}
+      >
         {words.t("vmMove.cold")}
       </Checkbox>
     </VmDialog>

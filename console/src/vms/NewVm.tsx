@@ -7,6 +7,7 @@ import { may, useIdentity } from "../access/identity";
 import { nameOf, useOutcome } from "../actions";
 import { client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
+import { EncryptedField } from "../encryption/EncryptedField";
 import { FolderSelect } from "../folders/FolderSelect";
 import { placeOfFolder, useFolders } from "../folders/folders";
 import { useFormats } from "../i18n/format";
@@ -34,6 +35,7 @@ interface Wanted extends Guest {
   network?: string;
   /** Of a template's second and later network adapters. */
   moreNetworks?: (string | undefined)[];
+  encrypted?: boolean;
   tpm?: boolean;
   keepTpm?: boolean;
   firmwareVolume?: string;
@@ -191,6 +193,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             cpuCores: wanted.cpuCores,
             memoryBytes: bytesOf(wanted.memoryGib),
             ...(image?.template ? ofTemplate(image) : anew),
+            ...(wanted.encrypted ? { encrypted: true } : {}),
             ...guestRequest(wanted),
             ...(wanted.keepTpm ? { tpmState: "copy" as const } : {}),
             ...(wanted.firmwareVolume ? { firmwareVolume: wanted.firmwareVolume } : {}),
@@ -353,6 +356,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
               <Checkbox>{words.t("hardware.keepTpm")}</Checkbox>
             </Form.Item>
           ) : null}
+          <EncryptedField isInherited={chosen?.encrypted} />
           {chosen && volumeKind(chosen) === "diskImage" ? <GuestFields windows={windows} /> : null}
           <Form.Item name="isStarted" valuePropName="checked">
             <Checkbox>{words.t("vmPage.startNow")}</Checkbox>

@@ -53,6 +53,13 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
         />
       ) : null}
       {vm.isSuspended ? <Alert type="info" showIcon title={words.t("suspend.notice")} /> : null}
+      {detail.plainOriginals?.length ? (
+        <Alert
+          type="warning"
+          showIcon
+          title={words.t("encryption.originals", { names: detail.plainOriginals.join(", ") })}
+        />
+      ) : null}
       {detail.withoutHugePages ? <Alert type="warning" showIcon title={words.t("tuning.withoutHugePages")} /> : null}
       {heartbeat === "hung" ? <Alert type="warning" showIcon title={words.t("vmPage.hung")} /> : null}
       {desired === "ignored" || desired === "disabled" ? (

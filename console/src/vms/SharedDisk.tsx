@@ -4,10 +4,9 @@ import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { VmLink } from "../common/links";
 import { useWords } from "../common/Words";
-import { useFormats } from "../i18n/format";
 import { isShared } from "../storage/volumes";
-import { bytesOf, sizeRules } from "./sizes";
-import { useSupplies } from "./useSupplies";
+import { NewDiskFields, useDiskStores, VolumeField } from "./DiskFields";
+import { bytesOf } from "./sizes";
 import type { VmDetail } from "./useVmDetail";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
@@ -39,9 +38,8 @@ interface Values {
 
 export function AddSharedDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
   const words = useWords();
-  const formats = useFormats();
   const [source, setSource] = useState<(typeof sources)[number]>("new");
-  const { stores } = useSupplies(vm.folder?.id, vm.cluster.id);
+  const { stores, initial } = useDiskStores(vm, true);
   const params = { query: { cluster: vm.cluster.id } };
   const volumes = useQuery({
     queryKey: ["volumes", "shared", vm.id],
@@ -69,10 +67,9 @@ export function AddSharedDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<V
   const send = async (_: VmDetail, values: Values) =>
     unwrap("disk", await client.POST("/vms/{vm}/disks", { params: { path: { vm: vm.id } }, body: diskOf(values) }));
   if (!stores) return null;
-  const usual = stores.find(({ id }) => id === vm.disks[0]?.datastore.id) ?? stores[0];
   const option = ({ id, name }: Schemas["Reference"]) => ({ value: id, label: name });
   return (
-    <VmDialog {...props} label={words.t("sharedDisk.add")} initial={{ datastore: usual?.id, diskGib: 20 }} send={send}>
+    <VmDialog {...props} label={words.t("sharedDisk.add")} initial={initial} send={send}>
       <Form.Item extra={vm.disks.some(isShared) ? null : words.t("sharedDisk.first")}>
         <Alert type="warning" showIcon title={words.t("sharedDisk.danger")} />
       </Form.Item>
@@ -83,36 +80,9 @@ export function AddSharedDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<V
           options={sources.map((value) => ({ value, label: words.t(`sharedDisk.${value}`) }))}
         />
       </Form.Item>
-      {source === "new" ? (
-        <div className="form-row">
-          <Form.Item name="diskGib" label={words.t("newVm.disk")} rules={sizeRules}>
-            <InputNumber />
-          </Form.Item>
-          <Form.Item
-            name="datastore"
-            label={words.t("volume.datastore")}
-            rules={[{ required: true, message: words.t("volume.noDirectory") }]}
-          >
-            <Select options={stores.map(option)} />
-          </Form.Item>
-        </div>
-      ) : null}
+      {source === "new" ? <NewDiskFields stores={stores} /> : null}
       {source === "volume" ? (
-        <Form.Item
-          name="volume"
-          label={words.t("sharedDisk.kind")}
-          extra={volumes.error?.message}
-          rules={[{ required: true }]}
-        >
-          <Select
-            showSearch={{ optionFilterProp: "label" }}
-            loading={volumes.isPending}
-            options={volumes.data?.map(({ id, name, datastore, sizeBytes }) => ({
-              value: id,
-              label: [name, datastore.name, formats.bytes(sizeBytes)].join(" · "),
-            }))}
-          />
-        </Form.Item>
+        <VolumeField label={words.t("sharedDisk.kind")} volumes={volumes.data ?? []} loading={volumes} />
       ) : null}
       {source === "lun" ? (
         <>

@@ -27,6 +27,7 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
   const words = useWords();
   const formats = useFormats();
   const runs = props.things.some(({ state }) => state === "running");
+  const isEncrypted = props.things.some(({ encryption }) => encryption);
   return (
     <VmDialog<Vm, Labels & { memory?: boolean }>
       {...props}
@@ -43,9 +44,9 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
       <Form.Item
         name="memory"
         valuePropName="checked"
-        extra={words.t(runs ? "suspend.includeMeans" : "suspend.includeOff")}
+        extra={words.t(isEncrypted ? "encryption.noMemory" : runs ? "suspend.includeMeans" : "suspend.includeOff")}
       >
-        <Checkbox disabled={!runs}>{words.t("suspend.include")}</Checkbox>
+        <Checkbox disabled={!runs || isEncrypted}>{words.t("suspend.include")}</Checkbox>
       </Form.Item>
     </VmDialog>
   );

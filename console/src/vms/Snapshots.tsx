@@ -50,7 +50,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
           dataSource={snapshots.data?.toReversed() ?? []}
           loading={snapshots.isPending}
           pagination={false}
-          locale={{ emptyText: emptyText(snapshots, words.t("snapshot.none")) }}
+          locale={{ emptyText: emptyText(snapshots, words.t(vm.sharesDisks ? "sharedDisk.notWith" : "snapshot.none")) }}
           columns={[
             {
               title: words.t("table.name"),
@@ -103,7 +103,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
           ]}
         />
       </Panel>
-      <Plan vm={vm} />
+      {vm.sharesDisks ? null : <Plan vm={vm} />}
       {open?.deed === "edit" ? <EditSnapshotDialog {...dialog} /> : null}
       {open && open.deed !== "edit" ? <Question deed={open.deed} {...dialog} /> : null}
     </div>

@@ -123,6 +123,7 @@ function Resources({ detail }: Props) {
         [words.t("table.cpu"), <Use key="cpu" vm={detail} of="cpuCores" />],
         [words.t("table.memory"), <Use key="memory" vm={detail} of="memoryBytes" />],
         [words.t("table.disks"), disks.length ? disks : words.t("table.none")],
+        [words.t("page.encryption"), words.t(`encryption.${detail.encryption ?? "none"}`)],
         [words.t("vmHardware.cards"), cards.length ? cards : words.t("table.none")],
         [words.t("newVm.firmware"), firmwares.find(({ value }) => value === detail.hardware?.firmware)?.label],
       ]}

@@ -7,6 +7,7 @@ import type { Schemas } from "../api/client";
 import { show } from "../testing/render";
 import { apiVm } from "../testing/samples";
 import "../actions/Question";
+import { ExportDialog } from "./ExportDialog";
 import { RestartDialog } from "./RestartDialog";
 import { vmActions } from "./vmActions";
 
@@ -88,4 +89,20 @@ it.each([
   const replica = adaptVm({ ...apiVm("web1", "host1"), state: "stopped", replica: true, recoveryPlan });
   await show(<ActionBar actions={asButtons} things={[replica]} />);
   expect([...document.querySelectorAll("[data-action]")].map((one) => one.getAttribute("data-action"))).toEqual(keys);
+});
+
+it("an encrypted VM is exported only after a tick, which asks for its decryption", async () => {
+  await show(<ExportDialog things={[{ ...web1, encryption: "full" }]} onClose={() => {}} />);
+  const address = async () => (await screen.findByText("Download")).closest("a")?.getAttribute("href");
+  expect(await address()).toBeNull();
+  fireEvent.click(screen.getByRole("checkbox"));
+  expect(await address()).toMatch(/\?decrypt=true$/);
+});
+
+it("a VM with a shared disk is offered no copy", async () => {
+  signIn("operator");
+  const member = adaptVm({ ...apiVm("db1", "host1"), disks: [{ sharing: "multi-writer" } as Schemas["Disk"]] });
+  await show(<ActionBar actions={asButtons} things={[member]} />);
+  for (const key of ["snapshot", "suspend", "backUp", "clone"])
+    expect(document.querySelector<HTMLButtonElement>(`[data-action="${key}"]`)?.disabled, key).toBe(true);
 });

@@ -8,6 +8,7 @@ import {
   DownloadOutlined,
   EditOutlined,
   FileAddOutlined,
+  LockOutlined,
   PauseCircleOutlined,
   PlayCircleOutlined,
   PlaySquareOutlined,
@@ -44,6 +45,9 @@ const named = (key: string, texts = "vmAction") => ({ key, label: (words: Words)
 
 const needs = (fits: (vm: Vm) => boolean, why: string) => (vm: Vm, words: Words) =>
   fits(vm) ? null : words.t(`vmAction.${why}`);
+
+/** Nothing holds the other writers of a shared disk still for a copy. */
+const unshared = (vm: Vm, words: Words) => (vm.sharesDisks ? words.t("sharedDisk.notWith") : null);
 
 const asks =
   (key: string, texts = "vmAction") =>
@@ -159,6 +163,7 @@ export const backUp: Action<Vm> = {
   group: "keep",
   isForMany: true,
   isShown: (vm) => !vm.isReplica && may(currentIdentity(), "operator"),
+  whyNot: unshared,
   Dialog: lazy(async () => ({ default: (await import("./BackUpDialog")).BackUpDialog })),
 };
 
@@ -171,7 +176,10 @@ export const vmActions: Action<Vm>[] = [
     group: "power",
     isForMany: true,
     isShown: mayUse,
-    whyNot: needs(isRunning, "notRunning"),
+    whyNot: (vm, words) =>
+      vm.encryption
+        ? words.t("encryption.noMemory")
+        : (unshared(vm, words) ?? needs(isRunning, "notRunning")(vm, words)),
     ask: asks("suspend", "suspend"),
     run: async (vm) => unwrap("suspend", await client.POST("/vms/{vm}/actions/suspend", at(vm))),
   },
@@ -225,7 +233,7 @@ export const vmActions: Action<Vm>[] = [
     ...named("move"),
     icon: <SwapOutlined />,
     group: "move",
-    isPrimary: isRunning,
+    isPrimary: (vm) => isRunning(vm) && !vm.sharesDisks,
     isForMany: true,
     isShown: mayPlace,
     whyNot: needs(isRunning, "moveOff"),
@@ -235,9 +243,10 @@ export const vmActions: Action<Vm>[] = [
     ...named("snapshot"),
     icon: <CameraOutlined />,
     group: "keep",
-    isPrimary: () => true,
+    isPrimary: (vm) => !vm.sharesDisks,
     isForMany: true,
     isShown: mayUse,
+    whyNot: unshared,
     Dialog: lazy(async () => ({ default: (await import("./SnapshotDialog")).SnapshotDialog })),
   },
   backUp,
@@ -246,6 +255,7 @@ export const vmActions: Action<Vm>[] = [
     icon: <CopyOutlined />,
     group: "keep",
     isShown: mayChange,
+    whyNot: unshared,
     Dialog: lazy(async () => ({ default: (await import("./CloneVm")).CloneDialog })),
   },
   {
@@ -253,7 +263,8 @@ export const vmActions: Action<Vm>[] = [
     icon: <FileAddOutlined />,
     group: "keep",
     isShown: mayPlace,
-    whyNot: (vm, words) => needs(isOff, "mustBeOff")(vm, words) ?? (vm.disks ? null : words.t("vmAction.noDisk")),
+    whyNot: (vm, words) =>
+      unshared(vm, words) ?? needs(isOff, "mustBeOff")(vm, words) ?? (vm.disks ? null : words.t("vmAction.noDisk")),
     Dialog: lazy(async () => ({ default: (await import("./CloneVm")).TemplateDialog })),
   },
   {
@@ -261,8 +272,18 @@ export const vmActions: Action<Vm>[] = [
     icon: <DownloadOutlined />,
     group: "keep",
     isShown: mayPlace,
-    whyNot: needs(isOff, "mustBeOff"),
+    whyNot: (vm, words) => unshared(vm, words) ?? needs(isOff, "mustBeOff")(vm, words),
     Dialog: lazy(async () => ({ default: (await import("./ExportDialog")).ExportDialog })),
+  },
+  {
+    ...named("encrypt", "encryption"),
+    icon: <LockOutlined />,
+    group: "keep",
+    isForMany: true,
+    isShown: (vm) => mayPlace(vm) && vm.encryption !== "full",
+    whyNot: needs(isOff, "mustBeOff"),
+    ask: asks("encrypt", "encryption"),
+    run: async (vm) => unwrap("encrypt", await client.POST("/vms/{vm}/actions/encrypt", at(vm))),
   },
   {
     ...named("rename"),

@@ -4,6 +4,7 @@ import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
 import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
+import { EncryptedField } from "../encryption/EncryptedField";
 import { FolderSelect } from "../folders/FolderSelect";
 import { LoginFields } from "../imports/LoginFields";
 import { useDirectories } from "../storage/volumes";
@@ -70,6 +71,7 @@ export function PlanDialog({ things: [wave], onClose }: { things: readonly Wave[
           <InputNumber min={0} max={3600} precision={0} />
         </Form.Item>
       </div>
+      <EncryptedField />
       <Form.Item name="fullCopy" valuePropName="checked" extra={t("waves.fullCopyHint")}>
         <Checkbox>{t("waves.fullCopy")}</Checkbox>
       </Form.Item>

@@ -15,6 +15,7 @@ export interface Plan extends Partial<Login> {
   testNetwork?: string;
   pauseSeconds: number;
   fullCopy: boolean;
+  encrypted?: boolean;
 }
 
 export const mostVms = 50;
@@ -27,6 +28,7 @@ export function planOf(wave: Schemas["Wave"]): Plan {
     ...{ name, cluster, url, user, thumbprint, networks, datastores, pauseSeconds, fullCopy },
     vms: wave.vms.map(({ vm, name, after, diskBus, nicModel }) => ({ vm, name, after, diskBus, nicModel })),
     datastore: wave.datastore || undefined,
+    encrypted: wave.encrypted,
     folder: wave.folder || null,
     testNetwork: wave.testNetwork || undefined,
   };
@@ -37,6 +39,7 @@ export function bodyOf(plan: Plan): Schemas["NewWave"] {
   return {
     ...loginOf(plan),
     ...{ cluster, vms, networks, datastores, datastore, testNetwork, pauseSeconds, fullCopy },
+    encrypted: plan.encrypted,
     folder: plan.folder ?? undefined,
   };
 }
