@@ -18,6 +18,7 @@ import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.BrowseDisk;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.CreateVolume;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
@@ -37,7 +38,9 @@ import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.TakeBackup;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.disk.KeyIds;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -62,6 +65,13 @@ abstract class BackupRig {
     static final String PASSWORD = "correct horse battery";
     static final String RESTIC = "RESTIC_PASSWORD='" + PASSWORD + "' restic -q --no-cache -r ../repository ";
     static final int MIB = 1 << 20;
+
+    /** As it stands in the name of a volume. */
+    static final String KEY = ".hfk0123456789abcdef0123.";
+
+    /** For QEMU's tools. */
+    static final String SECRET = " --object secret,id=key,data=" + "61".repeat(32) + " ";
+
     static final List<Disk> DISKS = List.of(disk("disk0", DiskFormat.DISK_QCOW2), disk("disk1", DiskFormat.DISK_RAW));
 
     @TempDir(factory = DiskDirectory.class)
@@ -72,6 +82,7 @@ abstract class BackupRig {
     TestHost host;
     AgentProcess agent;
     long run;
+    List<Disk> disks = DISKS;
     private boolean running;
     private TestAuthority authority;
     private @Nullable TestNetwork network;
@@ -151,6 +162,7 @@ abstract class BackupRig {
 
     @BeforeEach
     void newDisksAndRepository() throws Exception {
+        disks = DISKS;
         // The key of this empty repository has the cheapest scrypt parameters; a real one costs half a second for each
         // call.
         shell(
@@ -218,7 +230,7 @@ abstract class BackupRig {
         return all.toByteString();
     }
 
-    private Datastore datastore() {
+    Datastore datastore() {
         return Datastore.newBuilder()
                 .setDatastoreId("nfs-1")
                 .setSharedPath(SharedPath.newBuilder().setPath(store.toString()))
@@ -235,8 +247,48 @@ abstract class BackupRig {
                 .getGeneration();
     }
 
+    /** Has the agent make an empty volume. */
+    Disk encrypted(String id, String stem, DiskFormat format, long sizeBytes) {
+        manager.sendKey(KeyIds.of(KEY), "a".repeat(32).getBytes(StandardCharsets.US_ASCII));
+        String file = stem + KEY + (format == DiskFormat.DISK_RAW ? "raw" : "qcow2");
+        CreateVolume.Builder volume = CreateVolume.newBuilder()
+                .setDatastore(datastore())
+                .setFile(file)
+                .setFormat(format)
+                .setSizeBytes(sizeBytes);
+        assertThat(manager.ask(Command.newBuilder().setCreateVolume(volume), SOON)
+                        .getMessage())
+                .isEmpty();
+        return disk(id, format).toBuilder()
+                .setVolume(file)
+                .setSizeBytes(sizeBytes)
+                .build();
+    }
+
+    /** The VM gets LUKS within QCOW2, and a LUKS container. */
+    void encryptDisks() {
+        disks = List.of(
+                encrypted("disk0", "new0", DiskFormat.DISK_QCOW2, 10L << 30),
+                encrypted("disk1", "new1", DiskFormat.DISK_RAW, 8L * MIB));
+    }
+
+    /** The options that open an encrypted volume. */
+    static String opened(String volume) {
+        return (volume.endsWith("raw") ? " driver=luks," : " driver=qcow2,encrypt.") + "key-secret=key,file.filename="
+                + volume;
+    }
+
+    void sameContent(String encrypted, String other) throws Exception {
+        shell("qemu-img compare -qU --image-opts" + SECRET + opened(encrypted) + opened(other));
+    }
+
+    /** These files exist, and none shows what {@code -P 77} has written. */
+    void noPlainTextIn(String files) throws Exception {
+        shell("! LC_ALL=C grep -lF " + "M".repeat(64) + " " + files);
+    }
+
     void guestRuns() {
-        assertThat(start(StartVm.newBuilder().addAllDisks(DISKS))).isEmpty();
+        assertThat(start(StartVm.newBuilder().addAllDisks(disks))).isEmpty();
     }
 
     /** Gives the complaint. */
@@ -356,7 +408,7 @@ abstract class BackupRig {
                                 .setVmId(VM)
                                 .setVmName("vm1"))
                         .setRun(running ? run : 0)
-                        .addAllDisks(DISKS)
+                        .addAllDisks(disks)
                         .setDefinition("{\"cpuCores\":1}")));
     }
 

@@ -18,11 +18,18 @@ import io.holdfast.protocol.agent.VmState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A drill copy in a real QEMU, while another process writes to its replica. */
 class DrillCopyTest extends BackupRig {
     private static final String TAG = "holdfast-point";
+
+    /** An overlay needs more room than the rig has, and direct I/O. */
+    @BeforeAll
+    void scratchOnDisk() throws Exception {
+        shell("umount -l " + SCRATCH);
+    }
 
     private static Disk over(String volume, String tag) {
         return disk(volume, DiskFormat.DISK_DRILL).toBuilder()
@@ -60,6 +67,23 @@ class DrillCopyTest extends BackupRig {
     }
 
     @Test
+    void theCopyOfAnEncryptedReplicaWritesNoPlainText() throws Exception {
+        String volume =
+                encrypted("disk0", "new", DiskFormat.DISK_QCOW2, 200L << 30).getVolume();
+        shell("qemu-io -c 'write -q -P 77 1M 1M' --image-opts" + SECRET + opened(volume));
+        shell("qemu-img snapshot -c " + TAG + " --image-opts" + SECRET + opened(volume));
+        assertThat(start(StartVm.newBuilder()
+                        .addDisks(over(volume, TAG).toBuilder().setDiskId("disk0"))))
+                .isEmpty();
+        write(0, "-P 7 1M 512");
+        monitor("nbd_server_start unix:/run/guest");
+        monitor("nbd_server_add libvirt-1-format disk");
+        sees("-P 77 -s 512 1M 1M");
+        sees("-P 7 1M 512");
+        noPlainTextIn(SCRATCH + "/drills/*/*.qcow2");
+    }
+
+    @Test
     void readsItsPointWritesNothingToTheReplicaOutlivesItsAgentAndEndsBeforeTheScratchFolderIsFull() throws Exception {
         byte[] variables = Files.readAllBytes(Path.of("/usr/share/OVMF/OVMF_VARS_4M.ms.fd"));
         FirmwareImage.create(
@@ -72,7 +96,7 @@ class DrillCopyTest extends BackupRig {
         String receives = "qemu-io -f raw -c 'write -q -P %d 199G 1M' nbd+unix:///?socket=/run/receiver";
         shell(receives.formatted(2));
 
-        shell("mount -o remount,size=1g " + SCRATCH);
+        shell("mount -t tmpfs -o size=1g tmpfs " + SCRATCH);
         assertThat(startCopy(TAG, Hardware.newBuilder())).contains("less than 2 GiB is free");
         await().atMost(SOON).until(() -> host.run("umount", SCRATCH).isBlank());
         assertThat(startCopy("holdfast-gone", Hardware.newBuilder())).contains("point can't be read");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
+import io.holdfast.agent.system.Program;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
@@ -57,9 +58,11 @@ class ReplicationTest extends BackupRig {
 
     private final Replicate.Builder order = Replicate.newBuilder();
     private long replicaRun;
+    private String replicaSuffix = "";
 
     @BeforeEach
     void aBlankReplica() throws Exception {
+        replicaSuffix = "";
         shell("for v in disk0:10G disk1:9M journal:16M firmware:8M; do qemu-img create -q -f qcow2 new-${v/:/ }; done");
         TestAuthority keys = new TestAuthority(directory.resolve("sites"), "127.0.0.1", "site");
         order.clear().addLinks(keys.link("agent", "manager")).addLinks(keys.link("manager", "agent"));
@@ -248,6 +251,56 @@ class ReplicationTest extends BackupRig {
         assertThat(firmware("new-firmware")).isNotEqualTo(FirmwareContent.NEW);
     }
 
+    @Test
+    void anEncryptedVmReachesOnlyAnEncryptedReplicaAndLeavesNoPlainTextOnItsWay() throws Exception {
+        encryptDisks();
+        guestRuns();
+        write("-P 77 1M 1M");
+        send(disks);
+        await().atMost(SOON).until(() -> status().getSenders(0).getProblem().contains("its replica is not"));
+        stop(REPLICA, replicaRun, false);
+        for (String id : List.of("disk0", "disk1", "firmware", "journal")) {
+            encrypted(id, "new-" + id, DiskFormat.DISK_QCOW2, id.equals("disk0") ? 10L << 30 : 16L * MIB);
+        }
+        replicaSuffix = KEY + "qcow2";
+        receive(ReplicaWork.newBuilder().setHome(1));
+        long compared = fresh().getComparedBytes();
+        ReplicaPoint old = hold("old");
+        shell("cp " + disks.getFirst().getVolume() + " new-old");
+
+        // On this link the spools stay open.
+        order.getLinksBuilder(0).setBytesPerSecond(MIB / 32);
+        status();
+        write(0, "-P 77 9G 8M");
+        String spools = "$(find /proc/" + agent.agent().pid() + "/fd -lname '*cut-spool0 (deleted)' 2>/dev/null)";
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(Program.of("sh", "-c", "cp " + spools + " " + store + "/new-spool")
+                                .run()
+                                .failed())
+                        .isFalse());
+        noPlainTextIn("new-spool");
+        order.getLinksBuilder(0).clearBytesPerSecond();
+
+        write("-P 3 60k 8k");
+        assertThat(fresh().getComparedBytes()).isEqualTo(compared);
+        equalDecrypted();
+
+        write("-P 77 5M 12k");
+        stop(VM, run, true);
+        order.getSendingsBuilder(0).setOff(true);
+        await().atMost(SOON).until(() -> fresh().getPoint().getOff());
+        equalDecrypted();
+        noPlainTextIn("new*");
+        assertThat(settle(old.getId())).startsWith("settled: " + old.getId());
+        sameContent("new-old", "new-disk0" + replicaSuffix);
+    }
+
+    private void equalDecrypted() throws Exception {
+        for (Disk disk : disks) {
+            sameContent(disk.getVolume(), "new-" + disk.getDiskId() + replicaSuffix);
+        }
+    }
+
     private FirmwareContent firmware(String volume) throws Exception {
         shell("qemu-img convert -U -O raw " + volume + " new.raw");
         return FirmwareImage.newest(store.resolve("new.raw")).content();
@@ -318,7 +371,7 @@ class ReplicationTest extends BackupRig {
                 .setGeneration(generation());
         for (String id : List.of("disk0", "disk1", "firmware", "journal")) {
             vm.addDisks(disk(id, id.equals("firmware") ? DiskFormat.DISK_FIRMWARE : DiskFormat.DISK_QCOW2).toBuilder()
-                    .setVolume("new-" + id));
+                    .setVolume("new-" + id + replicaSuffix));
         }
         assertThat(manager.ask(
                                 Command.newBuilder()

@@ -78,6 +78,73 @@ class VmBackupTest extends BackupRig {
         assertThat(backUp("d").getIncremental()).as("the parent is gone").isFalse();
     }
 
+    @Test
+    void encryptedVmLeavesNoPlainTextAndComesBackOnlyEncrypted() throws Exception {
+        encryptDisks();
+        guestRuns();
+        write("-P 77 1M 2M");
+        shell("cp " + disks.getLast().getVolume() + " new-before.raw");
+        String first = held("a");
+        write("-P 2 2M 1M");
+        assertThat(unsyncedFiles()).hasSize(2);
+        noPlainTextIn(SCRATCH + "/*/*");
+        release();
+        done(first);
+        assertThat(backUp("b").getReadBytes()).isEqualTo(2 * MIB);
+        nothingIsLeft();
+        guestEnds();
+        assertThat(list()).hasSize(2).allMatch(StoredBackup::getEncrypted);
+
+        RestoreDisk.Builder plain = RestoreDisk.newBuilder()
+                .setBackupId("a")
+                .setDiskId("disk1")
+                .setDatastore(datastore())
+                .setFile("new");
+        assertThat(end(begin(BackupWork.newBuilder().setRestore(plain))).getMessage())
+                .contains("the new volume is plain");
+        String whole = "new-whole" + KEY + "qcow2";
+        restore("a", "disk1", RestoreDisk.newBuilder().setFile(whole));
+        sameContent(whole, "new-before.raw");
+
+        Disk overlay = disk("disk1", DiskFormat.DISK_OVERLAY).toBuilder()
+                .setVolume("new-overlay" + KEY + "qcow2")
+                .setSizeBytes(8L * MIB)
+                .build();
+        restore(
+                "b",
+                "disk1",
+                RestoreDisk.newBuilder().setFile(overlay.getVolume()).setOverlay(true));
+        ServedDisk.Builder served = ServedDisk.newBuilder().setVmId(VM).setOverlay(overlay);
+        served.setRepository(repository()).setBackupId("b").setDiskId("disk1");
+        assertThat(start(StartVm.newBuilder().addDisks(overlay).addServed(served)))
+                .isEmpty();
+        done(begin(BackupWork.newBuilder().setAwaitCopy(served)));
+        sameContent(overlay.getVolume(), disks.getLast().getVolume());
+        noPlainTextIn("new*");
+    }
+
+    @Test
+    void singleFileOfAnEncryptedVmLiesNowhereInPlainText() throws Exception {
+        encryptDisks();
+        String text = "M".repeat(99);
+        shell("mkdir new-tree; printf " + text
+                + " >new-tree/secret; mkfs.ext4 -qF -d new-tree disk1 8M; truncate -s 8M disk1");
+        shell("qemu-img convert -n --target-image-opts" + SECRET + "disk1"
+                + opened(disks.getLast().getVolume()));
+        backUp("e");
+        BackupWork.Builder work = browse(BrowseDisk.Action.UNPACK, "/disk/secret");
+        work.getBrowseBuilder().setBackupId("e");
+        if (!host.run("sh", "-c", ": <>/dev/fuse").isBlank()) {
+            assertThat(end(begin(work)).getMessage()).contains("need /dev/fuse");
+            return;
+        }
+        done(begin(work));
+        noPlainTextIn("/var/lib/libvirt/holdfast-files/*");
+        work.getBrowseBuilder().setAction(BrowseDisk.Action.READ);
+        assertThat(output(work).toStringUtf8()).isEqualTo(text);
+        shell("! grep holdfast-files/ /proc/mounts");
+    }
+
     private List<String> unsyncedFiles() throws Exception {
         String nodes = host.run("virsh", "qemu-monitor-command", VM, "{\"execute\": \"query-named-block-nodes\"}");
         return JsonParser.parseString(nodes).getAsJsonObject().getAsJsonArray("return").asList().stream()

@@ -1,5 +1,6 @@
 package io.holdfast.agent.backup;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.state.TpmStore;
@@ -277,6 +278,9 @@ public final class BackupJobs implements Runnable {
         Catalogue.Entry entry = firmware
                 ? catalogue.find(asked.getBackupId())
                 : catalogue.findWhole(asked.getBackupId(), asked.getDiskId());
+        if (entry.backup().getEncrypted() && !Encryption.of(asked.getFile())) {
+            throw new IOException("the backup is of an encrypted VM, but the new volume is plain; upgrade the manager");
+        }
         long sizeBytes = firmware ? FirmwareImage.BYTES : entry.sizeOf(asked.getDiskId());
         // The host's own description has the key of a Ceph pool.
         Datastore datastore = host.vms()

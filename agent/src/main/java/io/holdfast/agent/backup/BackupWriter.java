@@ -2,6 +2,7 @@ package io.holdfast.agent.backup;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.rule.Heartbeat;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.DiskTurns;
@@ -55,7 +56,8 @@ final class BackupWriter {
     private final String attempt = UUID.randomUUID().toString().substring(0, 13);
 
     /** @param parent the backup since which the disk's bitmap has recorded; null: none can be trusted */
-    private record LiveDisk(String id, String target, DirtyBitmaps.Node node, Catalogue.@Nullable Entry parent) {
+    private record LiveDisk(
+            String id, PullBackups.Target target, DirtyBitmaps.Node node, Catalogue.@Nullable Entry parent) {
         String parentId() {
             return parent == null ? "" : parent.backup().getBackupId();
         }
@@ -70,7 +72,8 @@ final class BackupWriter {
                 .clearDisks()
                 .addAllDisks(FirmwareVolume.guestDisks(whole.getDisksList()))
                 .build();
-        backup = asked.getBackup().toBuilder();
+        backup = asked.getBackup().toBuilder()
+                .setEncrypted(whole.getDisksList().stream().anyMatch(disk -> Encryption.of(disk.getVolume())));
         uuid = DomainXml.uuid(backup.getVmId());
         bitmaps = new DirtyBitmaps(
                 host.vms().hypervisor(), uuid, work.getRepository().getLocation());
@@ -126,7 +129,9 @@ final class BackupWriter {
             for (Disk disk : disks) {
                 all.add(track(disk, before));
             }
-            List<String> targets = all.stream().map(LiveDisk::target).toList();
+            List<PullBackups.Target> targets =
+                    all.stream().map(LiveDisk::target).toList();
+            host.pulls().prepare(job, targets);
             backup.setFrozen(host.snapshots()
                     .whileFrozen(
                             backup.getVmId(), asked.getRun(), () -> host.pulls().begin(job, uuid, targets)));
@@ -160,14 +165,15 @@ final class BackupWriter {
                         before.holds(entry.layersOf(id)) && entry.layersOf(id).size() < MOST_LAYERS)
                 .findFirst()
                 .orElse(null);
-        LiveDisk live = new LiveDisk(id, names.target(), node, parent);
+        LiveDisk live = new LiveDisk(
+                id, new PullBackups.Target(names.target(), disk.getVolume(), node.sizeBytes()), node, parent);
         job.check();
         bitmaps.begin(node, backup.getBackupId(), live.parentId());
         return live;
     }
 
     private void read(LiveDisk disk, Path socket) throws IOException, InterruptedException {
-        try (Nbd data = new Nbd(socket, disk.target(), Nbd.ALLOCATION)) {
+        try (Nbd data = new Nbd(socket, disk.target().name(), Nbd.ALLOCATION)) {
             Catalogue.Entry parent = disk.parent();
             if (parent == null || parent.sizeOf(disk.id()) != data.sizeBytes()) {
                 store(disk.id(), data, null);

@@ -48,6 +48,9 @@ final class Catalogue {
     /** Of manifest and layers, in the manifest's tag {@code format}. Those of release 0.1.0 have no such tag. */
     private static final String FORMAT = "1";
 
+    /** The same layout, of an encrypted VM. An older agent refuses it, and so restores nothing into a plain file. */
+    private static final String ENCRYPTED_FORMAT = "2";
+
     private static final int NAME_DIGITS = 24;
     private static final int LARGEST_MANIFEST = 2 << 20;
     private static final String SIGNATURE = "signature";
@@ -192,7 +195,7 @@ final class Catalogue {
         String id = snapshot.get("id").getAsString().substring(0, NAME_DIGITS);
         try {
             if (tags.containsKey(MANIFEST)) {
-                if (!tags.getOrDefault("format", FORMAT).equals(FORMAT)) {
+                if (!List.of(FORMAT, ENCRYPTED_FORMAT).contains(tags.getOrDefault("format", FORMAT))) {
                     newer.add(id);
                 }
                 entries.add(entry(id, tags));
@@ -229,6 +232,7 @@ final class Catalogue {
                 .setRank(Long.parseLong(tags.getOrDefault("rank", "0")))
                 .setReadBytes(Long.parseLong(tags.getOrDefault("read", "")))
                 .setDigest(digest(tags))
+                .setEncrypted(ENCRYPTED_FORMAT.equals(tags.get("format")))
                 .setContentHash(tags.getOrDefault("content", ""))
                 .setSignature(tags.getOrDefault(SIGNATURE, ""))
                 .setFrozen("true".equals(tags.get("frozen")));
@@ -275,7 +279,7 @@ final class Catalogue {
     private static List<String> manifestTags(StoredBackup backup, Map<String, List<String>> chains) {
         List<String> tags = new ArrayList<>(List.of(
                 MANIFEST,
-                "format=" + FORMAT,
+                "format=" + (backup.getEncrypted() ? ENCRYPTED_FORMAT : FORMAT),
                 "backup=" + backup.getBackupId(),
                 vmTag(backup),
                 "name=" + backup.getVmName(),

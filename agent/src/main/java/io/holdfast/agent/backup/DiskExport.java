@@ -24,7 +24,7 @@ final class DiskExport {
     private final DirtyBitmaps bitmaps;
 
     /** @param since empty: its bitmap can't be trusted */
-    private record Tracked(String id, String target, DirtyBitmaps.Node node, String since) {}
+    private record Tracked(String id, PullBackups.Target target, DirtyBitmaps.Node node, String since) {}
 
     DiskExport(BackupJobs.Host host, Job job, ExportDisks asked) {
         this.host = host;
@@ -69,7 +69,8 @@ final class DiskExport {
             for (Disk disk : asked.getDisksList()) {
                 all.add(track(disk));
             }
-            List<String> targets = all.stream().map(Tracked::target).toList();
+            List<PullBackups.Target> targets = all.stream().map(Tracked::target).toList();
+            host.pulls().prepare(job, targets);
             ExportedDisks.Builder served = ExportedDisks.newBuilder()
                     .setFrozen(host.snapshots()
                             .whileFrozen(
@@ -79,7 +80,7 @@ final class DiskExport {
             PullBackups.spareFlushes(bitmaps, uuid, targets);
             for (Tracked disk : all) {
                 String changes = bitmaps.offer(
-                        disk.id(), PullBackups.scratchFile(uuid, disk.target()), disk.node(), disk.since());
+                        disk.id(), PullBackups.scratchFile(uuid, disk.target().name()), disk.node(), disk.since());
                 try (Nbd data = new Nbd(host.pulls().socket(uuid), disk.id(), Nbd.ALLOCATION)) {
                     served.addDisksBuilder()
                             .setDiskId(disk.id())
@@ -100,6 +101,10 @@ final class DiskExport {
         String since = node.bitmaps().getOrDefault(asked.getSince(), false) ? asked.getSince() : "";
         job.check();
         bitmaps.begin(node, asked.getCheckpoint(), since);
-        return new Tracked(disk.getDiskId(), names.target(), node, since);
+        return new Tracked(
+                disk.getDiskId(),
+                new PullBackups.Target(names.target(), disk.getVolume(), node.sizeBytes()),
+                node,
+                since);
     }
 }

@@ -2,13 +2,20 @@ package io.holdfast.agent.backup;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.encryption.EncryptedQcow2;
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.vm.Hypervisor;
+import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.agent.xml.Xml;
+import io.holdfast.protocol.disk.KeyIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +45,9 @@ final class PullBackups {
 
     private record Reading(Job job, Process guard) {}
 
+    /** @param name libvirt's, such as vda */
+    record Target(String name, String volume, long sizeBytes) {}
+
     PullBackups(Hypervisor hypervisor, Virsh virsh) {
         this.hypervisor = hypervisor;
         this.virsh = virsh;
@@ -53,20 +63,29 @@ final class PullBackups {
         return Path.of(hypervisor.screenSocket(uuid)).resolveSibling("backup.sock");
     }
 
-    /** Holds the present instant of these disks, each under the name of its target, such as vda. */
-    void begin(Job job, String uuid, List<String> targets)
+    /** Holds the present instant of these disks, each under the name of its target. After {@link #prepare}. */
+    void begin(Job job, String uuid, List<Target> targets)
             throws IOException, Hypervisor.Failure, InterruptedException {
         synchronized (turn(uuid)) {
             job.check();
             Path folder = Files.createDirectories(SCRATCH.resolve(uuid));
             checkRoom();
+            String keyId = keyId(targets);
+            for (Target target : keyId.isEmpty() ? List.<Target>of() : targets) {
+                Files.move(
+                        job.folder().resolve(target.name()),
+                        folder.resolve(target.name()),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
             Xml disks = Xml.each(
                     targets,
                     target -> element("disk")
-                            .with("name", target)
+                            .with("name", target.name())
                             .with("backup", "yes")
                             .with("type", "file")
-                            .add(element("scratch").with("file", folder.resolve(target))));
+                            .add(element("scratch")
+                                    .with("file", folder.resolve(target.name()))
+                                    .add(Encryption.xml(keyId))));
             Xml backup = element("domainbackup")
                     .with("mode", "pull")
                     .add(element("server").with("transport", "unix").with("socket", socket(uuid)))
@@ -80,18 +99,46 @@ final class PullBackups {
                                     .mergeErrors()
                                     .dropOutput()
                                     .start()));
-            virsh.run("backup-begin", uuid, file.toString());
+            if (keyId.isEmpty()) {
+                virsh.run("backup-begin", uuid, file.toString());
+            } else {
+                virsh.run("backup-begin", uuid, file.toString(), "--reuse-external");
+            }
         }
+    }
+
+    /** Makes the scratch files of an encrypted VM, before its guest is frozen. Libvirt would take seconds for each. */
+    void prepare(Job job, List<Target> targets) throws IOException, Hypervisor.Failure {
+        String keyId = keyId(targets);
+        if (!keyId.isEmpty()) {
+            StorageLogin.tellKey(hypervisor, keyId);
+            for (Target target : targets) {
+                Path file = Files.createFile(
+                        job.folder().resolve(target.name()),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                EncryptedQcow2.create(file, target.sizeBytes(), Nbd.BLOCK, VolumeKeys.passphrase(keyId));
+            }
+        }
+    }
+
+    /** Of all scratch files, because libvirt makes all of them or none. Empty: the disks are plain. */
+    private static String keyId(List<Target> targets) {
+        return targets.stream()
+                .map(Target::volume)
+                .filter(Encryption::of)
+                .map(KeyIds::of)
+                .findFirst()
+                .orElse("");
     }
 
     /**
      * QEMU syncs the scratch files at each flush of the guest, which then waits for two disks. A crash ends the backup
      * anyway. Libvirt has no setting for this.
      */
-    static void spareFlushes(DirtyBitmaps vm, String uuid, List<String> targets) {
+    static void spareFlushes(DirtyBitmaps vm, String uuid, List<Target> targets) {
         try {
             vm.neverSync(targets.stream()
-                    .map(target -> scratchFile(uuid, target).toString())
+                    .map(target -> scratchFile(uuid, target.name()).toString())
                     .collect(Collectors.toSet()));
         } catch (IOException e) {
             LOG.warn("the backup slows the flushes of VM {}: {}", uuid, e.getMessage());

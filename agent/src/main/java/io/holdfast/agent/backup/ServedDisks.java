@@ -6,6 +6,7 @@ import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.Overlays;
+import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.agent.vm.live.Devices;
 import io.holdfast.protocol.agent.BackupWork;
@@ -335,16 +336,14 @@ final class ServedDisks {
 
     /** Believes only the file: it has no mark, its tables name every block, and all that is on stable storage. */
     private void requireWhole(Job job, ServedDisk asked) throws IOException, InterruptedException {
-        Process map = job.own(Program.of(
-                        "qemu-img",
-                        "map",
-                        "--force-share",
-                        "--output=json",
-                        "--max-length=" + asked.getOverlay().getSizeBytes(),
-                        Overlays.alone(
-                                asked.getOverlay(), vms.environment().get().datastores()))
-                .dropErrors()
-                .start());
+        Program tool = Program.of(
+                "qemu-img",
+                "map",
+                "--force-share",
+                "--output=json",
+                "--max-length=" + asked.getOverlay().getSizeBytes(),
+                Overlays.alone(asked.getOverlay(), vms.environment().get().datastores()));
+        Process map = job.own(StorageLogin.tool(tool).dropErrors().start());
         boolean present;
         try (BufferedReader extents = map.inputReader(StandardCharsets.UTF_8)) {
             present = extents.lines().allMatch(extent -> extent.contains("\"present\": true"));

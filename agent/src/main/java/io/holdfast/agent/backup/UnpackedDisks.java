@@ -29,7 +29,8 @@ final class UnpackedDisks {
     private final Map<String, Copy> copies = new HashMap<>();
     private final Set<Path> drafts = new HashSet<>();
 
-    private record Copy(Path image, int user, long usedNanos) {}
+    /** @param encrypted null: the image is raw */
+    private record Copy(Path image, @Nullable EncryptedCopy encrypted, int user, long usedNanos) {}
 
     void browse(Job job, Restic restic, BrowseDisk asked) throws IOException, InterruptedException {
         GuestFiles.requireTool();
@@ -42,7 +43,20 @@ final class UnpackedDisks {
             unpack(job, restic, asked, key);
             return;
         }
-        GuestFiles files = new GuestFiles(job, copy.image(), copy.user());
+        Catalogue.Visitor<Path> reader = image -> answer(job, asked, new GuestFiles(job, image, copy.user()));
+        if (copy.encrypted() instanceof EncryptedCopy encrypted) {
+            Path view = newDraft();
+            try {
+                encrypted.read(job, view, copy.user(), reader);
+            } finally {
+                release(view);
+            }
+        } else {
+            reader.visit(copy.image());
+        }
+    }
+
+    private static void answer(Job job, BrowseDisk asked, GuestFiles files) throws IOException, InterruptedException {
         switch (asked.getAction()) {
             case LIST -> job.streams().send(out -> files.list(asked.getPath(), out));
             case READ -> job.streams().send(out -> files.read(asked.getPath(), out));
@@ -51,7 +65,8 @@ final class UnpackedDisks {
     }
 
     private synchronized @Nullable Copy use(String key) {
-        return copies.computeIfPresent(key, (same, copy) -> new Copy(copy.image(), copy.user(), System.nanoTime()));
+        return copies.computeIfPresent(
+                key, (same, copy) -> new Copy(copy.image(), copy.encrypted(), copy.user(), System.nanoTime()));
     }
 
     private synchronized Path newDraft() throws IOException {
@@ -65,31 +80,50 @@ final class UnpackedDisks {
         Catalogue catalogue = Catalogue.around(restic, asked.getBackupId());
         Catalogue.Entry entry = catalogue.findWhole(asked.getBackupId(), asked.getDiskId());
         Path image = newDraft();
-        // Written through: a flood of dirty pages would hold up the agent's own files.
-        try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rwd")) {
-            file.setLength(entry.sizeOf(asked.getDiskId()));
-            catalogue.restore(
-                    entry,
-                    asked.getDiskId(),
-                    (data, offset) -> {
-                        if (cramped()) {
-                            throw new IOException("less than 2 GiB are free in " + FOLDER + "; make room there");
-                        }
-                        for (ByteBuffer rest = data.asByteBuffer(); rest.hasRemaining(); ) {
-                            file.getChannel().write(rest, offset + rest.position());
-                        }
-                    },
-                    job);
+        long sizeBytes = entry.sizeOf(asked.getDiskId());
+        Catalogue.Visitor<Layer.Target> writer = disk -> catalogue.restore(
+                entry,
+                asked.getDiskId(),
+                (data, offset) -> {
+                    if (cramped()) {
+                        throw new IOException("less than 2 GiB are free in " + FOLDER + "; make room there");
+                    }
+                    disk.write(data, offset);
+                },
+                job);
+        try {
             int user = Confinement.newUser();
-            Files.setAttribute(image, "unix:uid", user);
+            EncryptedCopy encrypted = entry.backup().getEncrypted() ? new EncryptedCopy(image) : null;
+            if (encrypted == null) {
+                fill(image, sizeBytes, writer);
+                Files.setAttribute(image, "unix:uid", user);
+            } else {
+                EncryptedCopy.requireFuse();
+                encrypted.fill(job, sizeBytes, writer);
+            }
             synchronized (this) {
-                copies.put(key, new Copy(image, user, System.nanoTime()));
+                copies.put(key, new Copy(image, encrypted, user, System.nanoTime()));
             }
         } finally {
-            synchronized (this) {
-                drafts.remove(image);
-            }
+            release(image);
         }
+    }
+
+    private static void fill(Path image, long sizeBytes, Catalogue.Visitor<Layer.Target> writer)
+            throws IOException, InterruptedException {
+        // Written through: a flood of dirty pages would hold up the agent's own files.
+        try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rwd")) {
+            file.setLength(sizeBytes);
+            writer.visit((data, offset) -> {
+                for (ByteBuffer rest = data.asByteBuffer(); rest.hasRemaining(); ) {
+                    file.getChannel().write(rest, offset + rest.position());
+                }
+            });
+        }
+    }
+
+    private synchronized void release(Path draft) {
+        drafts.remove(draft);
     }
 
     private static boolean cramped() {

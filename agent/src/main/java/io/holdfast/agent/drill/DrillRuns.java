@@ -12,6 +12,7 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.disk.KeyIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -60,7 +61,10 @@ public final class DrillRuns implements Runnable {
         DrillRun drill = new DrillRun(parts, start.getVmId(), start.getRun());
         for (int at = 0; at < start.getDisksCount(); at++) {
             if (DrillDisks.is(start.getDisks(at))) {
-                start.getDisksBuilder(at).setVolume(drill.name() + "/" + at);
+                // The overlay has the key of the volume under it.
+                String keyId = KeyIds.of(start.getDisks(at).getSnapshot().getVolume());
+                start.getDisksBuilder(at)
+                        .setVolume(drill.name() + "/" + at + (keyId.isEmpty() ? "" : "." + keyId + ".qcow2"));
             }
         }
         Command command = asked.toBuilder().setStartVm(start).build();

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.storage.VolumeStore;
@@ -11,6 +12,7 @@ import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.disk.KeyIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -31,6 +33,7 @@ final class SnapshotServer {
 
     private final VmCommands.Parts parts;
     private final Disk disk;
+    private final String name;
     private final Path socket;
     private @Nullable Process process;
 
@@ -38,7 +41,9 @@ final class SnapshotServer {
     SnapshotServer(VmCommands.Parts parts, Disk disk, Path qemuFolder) {
         this.parts = parts;
         this.disk = disk;
-        socket = qemuFolder.resolve("drill-" + DrillDisks.overlay(disk).getFileName() + ".sock");
+        // Without the key's id: the names of sockets and nodes must be short.
+        name = "drill-" + String.valueOf(DrillDisks.overlay(disk).getFileName()).replaceFirst("\\..*", "");
+        socket = qemuFolder.resolve(name + ".sock");
     }
 
     boolean runs() {
@@ -110,7 +115,7 @@ final class SnapshotServer {
         if (!(byDriver.get("qcow2") instanceof String format && byDriver.get("file") instanceof String file)) {
             throw new IOException("QEMU has not opened " + overlay);
         }
-        String name = "drill-" + overlay.getFileName();
+
         Map<String, String> server = Map.of("type", "unix", "path", socket.toString());
         qemu.ask("blockdev-add", Map.of("driver", "nbd", "node-name", name, "read-only", true, "server", server));
         Map<String, Object> options =
@@ -119,6 +124,10 @@ final class SnapshotServer {
         options.put("cache", Map.of("direct", true, "no-flush", true));
         options.put("read-only", disk.getReadOnly());
         options.put("discard", "unmap");
+        if (Encryption.of(disk.getVolume())) {
+            // QEMU wants each option again, but keeps the key that it has, and looks for no secret.
+            options.put("encrypt", Map.of("format", "luks", "key-secret", KeyIds.of(disk.getVolume())));
+        }
         qemu.ask("blockdev-reopen", Map.of("options", List.of(options)));
     }
 

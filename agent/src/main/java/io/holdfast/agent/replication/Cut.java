@@ -34,12 +34,14 @@ final class Cut implements AutoCloseable {
     private static final int YIELD_MILLIS = 1000;
 
     private final GuestQemu qemu;
+    private final boolean encrypted;
     private final List<LiveDisk> disks;
     private final List<SpoolFile> spools = new ArrayList<>();
     private long spooledBytes;
 
-    Cut(GuestQemu qemu, List<LiveDisk> disks) {
+    Cut(GuestQemu qemu, List<LiveDisk> disks, boolean encrypted) {
         this.qemu = qemu;
+        this.encrypted = encrypted;
         this.disks = disks;
     }
 
@@ -67,14 +69,19 @@ final class Cut implements AutoCloseable {
             for (LiveDisk disk : disks) {
                 Path file = qemu.folder().resolve(name(spools.size()));
                 qemu.later(() -> Files.deleteIfExists(file));
-                spools.add(new SpoolFile(file, disk.node().sizeBytes(), roomBytes(disk, clusters)));
+                spools.add(new SpoolFile(file, disk.node().sizeBytes(), roomBytes(disk, clusters), encrypted));
             }
+        }
+        Map<String, Object> options = new HashMap<>(Map.of("driver", "qcow2", "cache", Map.of("no-flush", true)));
+        if (encrypted) {
+            options.put("encrypt", Map.of("format", "luks", "key-secret", qemu.addSecret(SpoolKey.PASSPHRASE)));
         }
         for (int i = 0; i < disks.size(); i++) {
             // AppArmor allows no locks there.
             Map<String, Object> file = Map.of(
                     "driver", "file", "filename", qemu.folder().resolve(name(i)).toString(), "locking", "off");
-            qemu.addNode(name(i), Map.of("driver", "qcow2", "file", file, "cache", Map.of("no-flush", true)));
+            options.put("file", file);
+            qemu.addNode(name(i), options);
         }
         return true;
     }

@@ -3,6 +3,7 @@ package io.holdfast.agent.replication;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.storage.Abilities;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.san.VolumeGroup;
@@ -51,7 +52,7 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
         Map<String, Boolean> nodes = new HashMap<>();
         for (Disk disk : disks.values()) {
             JsonObject options = StorageDaemon.options(
-                    driver(disk).runImage(disk, datastores().values()), qcow2(disk));
+                    driver(disk).runImage(disk, datastores().values()), qcow2(disk), disk);
             options.addProperty("read-only", disk.getReadOnly());
             options.addProperty("discard", driver(disk).abilities().discards() ? "unmap" : "ignore");
             if (qcow2(disk)) {
@@ -116,6 +117,11 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
     @Override
     public boolean writable(String disk) {
         return !disk(disk).getReadOnly();
+    }
+
+    @Override
+    public boolean encrypted(String disk) {
+        return Encryption.of(disk(disk).getVolume());
     }
 
     @Override
@@ -199,7 +205,7 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
      */
     private void keepThick(String disk) throws IOException {
         if (!imageEnds.containsKey(disk)) {
-            imageEnds.put(disk, VolumeGroup.imageBytes(file(disk)));
+            imageEnds.put(disk, VolumeGroup.imageBytes(file(disk), disk(disk).getVolume()));
         }
         long needed = Math.max(imageEnds.getOrDefault(disk, 0L), written(disk))
                 + device(disk).sizeBytes();

@@ -37,6 +37,7 @@ final class GuestQemu {
     static final String OURS = "cut-";
 
     private static final String SOCKET = OURS + "nbd";
+    private static final String SECRET = OURS + "secret";
     private static final Pattern DISK = Pattern.compile("<disk [^>]*device='disk'");
     private static final int PATIENCE_MILLIS = 10_000;
     /** A call hangs while the storage pauses, and five calls block the agent's connection to libvirt. */
@@ -194,6 +195,13 @@ final class GuestQemu {
         later(() -> ask("blockdev-del", Map.of("node-name", name)));
     }
 
+    /** Adds one secret until {@link #tidy}, and gives its id. */
+    String addSecret(String text) throws IOException {
+        ask("object-add", Map.of("qom-type", "secret", "id", SECRET, "data", text));
+        later(() -> ask("object-del", Map.of("id", SECRET)));
+        return SECRET;
+    }
+
     void removeBitmap(String node, String name) throws IOException {
         ask("block-dirty-bitmap-remove", Map.of("node", node, "name", name));
     }
@@ -301,6 +309,7 @@ final class GuestQemu {
         for (JsonObject node : ours("query-named-block-nodes", "node-name")) {
             ask("blockdev-del", Map.of("node-name", node.get("node-name")));
         }
+        attempt("object-del", Map.of("id", SECRET));
         for (DirtyBitmaps.Node node : nodes()) {
             for (DirtyBitmaps.Bitmap bitmap : node.all()) {
                 if (bitmap.name().startsWith(OURS)) {
@@ -332,7 +341,7 @@ final class GuestQemu {
         return job.get("status").getAsString().equals("concluded");
     }
 
-    /** QEMU may refuse, because the thing is ending by itself. */
+    /** QEMU may refuse, because the thing is gone or is ending by itself. */
     private void attempt(String what, Map<String, Object> arguments) throws IOException {
         String command = new Gson().toJson(Map.of("execute", what, "arguments", arguments));
         call(() -> parts.hypervisor().monitor(uuid, command));

@@ -160,6 +160,9 @@ final class Replica {
                 .setJournalBytes(journal.roomBytes());
         for (String disk : disks.volumes().keySet()) {
             state.putSizeBytes(disk, disks.device(disk).sizeBytes());
+            if (disks.encrypted(disk) && disks.encrypted(ReplicaDisks.JOURNAL)) {
+                state.addEncryptedDiskIds(disk);
+            }
         }
         return (record().hasPoint() ? state.setPoint(record().getPoint()).setAgeMillis(ageMillis()) : state).build();
     }

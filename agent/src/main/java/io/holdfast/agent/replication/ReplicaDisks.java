@@ -19,6 +19,8 @@ interface ReplicaDisks {
 
     boolean writable(String disk);
 
+    boolean encrypted(String disk);
+
     /** For reading. */
     BlockDevice device(String disk) throws IOException;
 

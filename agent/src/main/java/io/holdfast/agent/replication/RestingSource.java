@@ -95,7 +95,7 @@ final class RestingSource {
             for (Disk disk : disks) {
                 boolean qcow2 = disk.getFormat() == DiskFormat.DISK_QCOW2
                         && driver(disk).abilities().qcow2();
-                JsonObject options = StorageDaemon.options(image(disk, disk.getFormat()), qcow2);
+                JsonObject options = StorageDaemon.options(image(disk, disk.getFormat()), qcow2, disk);
                 options.addProperty("read-only", true);
                 options.addProperty("force-share", true);
                 daemon.add("disk" + nodes.size(), options, driver(disk));

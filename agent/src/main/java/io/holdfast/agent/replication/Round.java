@@ -1,8 +1,10 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.vm.FirmwareVolume;
+import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.agent.Sending;
@@ -55,6 +57,19 @@ final class Round implements AutoCloseable {
                     "the peer site speaks version " + replica.getVersion() + " of the link; upgrade this site");
         }
         figures.heard(replica);
+        requireEncryptedReplica();
+    }
+
+    /** A disk that the replica still lacks gets no data anyway. */
+    private void requireEncryptedReplica() throws IOException {
+        for (Disk disk : order.getDisksList()) {
+            String id = disk.getDiskId();
+            if (Encryption.of(disk.getVolume())
+                    && replica.containsSizeBytes(id)
+                    && !replica.getEncryptedDiskIdsList().contains(id)) {
+                throw new IOException("disk " + id + " is encrypted, but its replica is not; make the replica anew");
+            }
+        }
     }
 
     Sending order() {

@@ -1,6 +1,7 @@
 package io.holdfast.agent.replication;
 
 import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.vm.DiskTurns;
@@ -125,7 +126,8 @@ final class RunningSource {
 
     /** Nothing is sent within the turn: a dead link must hold up no other work. */
     private boolean cut(Round round, List<LiveDisk> disks, DiskTurns.Turn turn) throws IOException {
-        try (Cut cut = new Cut(qemu, disks)) {
+        boolean encrypted = round.order().getDisksList().stream().anyMatch(disk -> Encryption.of(disk.getVolume()));
+        try (Cut cut = new Cut(qemu, disks, encrypted)) {
             if (!cut.reserve()) {
                 return false;
             }

@@ -1,18 +1,21 @@
 package io.holdfast.agent.replication;
 
 import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.encryption.Xts;
 import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.ReservedFile;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The QCOW2 into which QEMU copies the changed blocks of one disk. The agent lays it out and reads it by itself
@@ -31,6 +34,14 @@ final class SpoolFile implements AutoCloseable {
     private static final int GRAIN = DirtyBitmaps.FINE_BYTES;
     private static final int GRAINS = CLUSTER / GRAIN;
 
+    /** The header of LUKS follows the map. */
+    private static final int LUKS_CLUSTERS = 4;
+
+    private static final int LUKS_METHOD = 2;
+    private static final int LUKS_EXTENSION = 0x0537be77;
+    private static final int SECTOR = 512;
+
+    private final boolean encrypted;
     private final int descriptor;
     private final long sizeBytes;
     /** Of each copied cluster: its offset in the disk, and its entry in QCOW2's table. */
@@ -41,15 +52,21 @@ final class SpoolFile implements AutoCloseable {
     private final BitSet changed = new BitSet();
 
     /** Makes the file, with its room. The folder is QEMU's, so nothing that lies there is opened or followed. */
-    SpoolFile(Path file, long sizeBytes, long roomBytes) throws IOException {
+    SpoolFile(Path file, long sizeBytes, long roomBytes, boolean encrypted) throws IOException {
+        this.encrypted = encrypted;
         this.sizeBytes = sizeBytes;
         QemuUser owner = QemuUser.ownerOf(Objects.requireNonNull(file.getParent()));
         Files.deleteIfExists(file);
-        descriptor = ReservedFile.create(file, owner.uid(), owner.gid(), roomBytes);
+        descriptor = ReservedFile.create(file, owner.uid(), owner.gid(), roomBytes + luksBytes());
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment head = arena.allocate(MAP_AT);
             layOut(head.asByteBuffer());
             LibC.pwrite(descriptor, head, MAP_AT, 0);
+            if (encrypted) {
+                MemorySegment luks = arena.allocate(luksBytes());
+                luks.asByteBuffer().put(SpoolKey.header());
+                LibC.pwrite(descriptor, luks, luksBytes(), luksAt());
+            }
         } catch (IOException e) {
             close();
             throw e;
@@ -70,21 +87,32 @@ final class SpoolFile implements AutoCloseable {
         return (int) (MAP_AT / CLUSTER) + Math.ceilDiv(tables(sizeBytes), ENTRIES);
     }
 
+    private long luksAt() {
+        return (long) firstClusters(sizeBytes) * CLUSTER;
+    }
+
+    private int luksBytes() {
+        return encrypted ? LUKS_CLUSTERS * CLUSTER : 0;
+    }
+
     private void layOut(ByteBuffer head) {
-        // Magic, version, no backing file, bits of a cluster, size, no encryption.
+        // Magic, version, no backing file, bits of a cluster, size, encryption.
         head.putInt(0x514649fb)
                 .putInt(3)
                 .putLong(0)
                 .putInt(0)
                 .putInt(16)
                 .putLong(sizeBytes)
-                .putInt(0);
+                .putInt(encrypted ? LUKS_METHOD : 0);
         // The map, and the table of reference counts.
         head.putInt(tables(sizeBytes)).putLong(MAP_AT).putLong(CLUSTER).putInt(1);
         // Counts of 16 bits, and the header's length.
         head.position(96).putInt(4).putInt(104);
+        if (encrypted) {
+            head.putInt(LUKS_EXTENSION).putInt(2 * Long.BYTES).putLong(luksAt()).putLong(luksBytes());
+        }
         head.putLong(CLUSTER, 2L * CLUSTER).position(2 * CLUSTER);
-        for (int i = 0; i < firstClusters(sizeBytes); i++) {
+        for (int i = 0; i < firstClusters(sizeBytes) + luksBytes() / CLUSTER; i++) {
             head.putShort((short) 1);
         }
     }
@@ -156,6 +184,7 @@ final class SpoolFile implements AutoCloseable {
     }
 
     void each(BlockReader.Taker taker) throws IOException {
+        Xts cipher = encrypted ? SpoolKey.cipher() : null;
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment room = arena.allocate(CLUSTER);
             for (int grain = changed.nextSetBit(0); grain >= 0; ) {
@@ -169,10 +198,21 @@ final class SpoolFile implements AutoCloseable {
                         offset,
                         (entry & READS_ZEROS) != 0
                                 ? Batch.zeros(length)
-                                : read(room.asSlice(0, length), (entry & OFFSET_BITS) + within));
+                                : data(room.asSlice(0, length), (entry & OFFSET_BITS) + within, cipher));
                 grain = changed.nextSetBit(grain + grains);
             }
         }
+    }
+
+    /** QCOW2 encrypts a sector by its place in the file, not in the disk. */
+    private ByteBuffer data(MemorySegment room, long at, @Nullable Xts cipher) throws IOException {
+        ByteBuffer stored = read(room, at);
+        if (cipher == null) {
+            return stored;
+        }
+        byte[] bytes = room.toArray(ValueLayout.JAVA_BYTE);
+        cipher.decrypt(at / SECTOR, bytes, 0, bytes.length);
+        return ByteBuffer.wrap(bytes);
     }
 
     private ByteBuffer read(MemorySegment into, long offset) throws IOException {

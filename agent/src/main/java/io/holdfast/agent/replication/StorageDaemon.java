@@ -6,11 +6,15 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.state.TpmStore;
+import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Login;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.protocol.agent.Disk;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +39,7 @@ final class StorageDaemon implements AutoCloseable {
 
     private final Process process;
     private final BufferedReader answers;
-    private final Set<String> logins = new HashSet<>();
+    private final Set<String> secrets = new HashSet<>();
     private final List<NbdClient> clients = new ArrayList<>();
 
     StorageDaemon() throws IOException {
@@ -58,19 +62,19 @@ final class StorageDaemon implements AutoCloseable {
     }
 
     /** The options that open an image of QEMU's tools past the page cache, and with no file that it may name. */
-    static JsonObject options(String image, boolean qcow2) {
-        JsonObject options = new JsonObject();
-        options.add(
-                "file",
-                JsonParser.parseString(image.substring("json:".length()))
-                        .getAsJsonObject()
-                        .get("file"));
-        options.addProperty("driver", qcow2 ? "qcow2" : "raw");
+    static JsonObject options(String image, boolean qcow2, Disk disk) {
+        String plain = DiskTools.image(
+                qcow2 ? "qcow2" : "raw", parsed(image).get("file").toString());
+        JsonObject options = parsed(Encryption.image(plain, disk.getVolume()));
         options.add("cache", JSON.toJsonTree(Map.of("direct", true)));
         if (qcow2) {
             options.add("backing", null);
         }
         return options;
+    }
+
+    private static JsonObject parsed(String image) {
+        return JsonParser.parseString(image.substring("json:".length())).getAsJsonObject();
     }
 
     /** Opens a disk as a node of this name. The node below it is {@link #file}. */
@@ -79,7 +83,7 @@ final class StorageDaemon implements AutoCloseable {
         if (login != null) {
             // All iSCSI targets give their secrets the same id.
             String id = "login-" + login.uuid();
-            if (logins.add(id)) {
+            if (secrets.add(id)) {
                 String secret =
                         Base64.getEncoder().encodeToString(login.secret().get());
                 ask("object-add", Map.of("qom-type", "secret", "id", id, "format", "base64", "data", secret));
@@ -87,6 +91,11 @@ final class StorageDaemon implements AutoCloseable {
             options.getAsJsonObject("file")
                     .asMap()
                     .replaceAll((key, value) -> key.endsWith("-secret") ? new JsonPrimitive(id) : value);
+        }
+        for (String key : Encryption.keysIn(options.toString())) {
+            if (secrets.add(key)) {
+                ask("object-add", Map.of("qom-type", "secret", "id", key, "data", VolumeKeys.passphrase(key)));
+            }
         }
         options.addProperty("node-name", node);
         options.getAsJsonObject("file").addProperty("node-name", file(node));

@@ -69,7 +69,7 @@ class ReleasedBackupTest {
     void aBackupOfANewerVersionIsNeitherRestoredNorPruned() throws Exception {
         Job job = new Job(folder);
         Restic restic = open(repositories().getFirst(), job);
-        restic.run(List.of("tag", "--add", "format=2", "--tag", Catalogue.MANIFEST));
+        restic.run(List.of("tag", "--add", "format=3", "--tag", Catalogue.MANIFEST));
         Catalogue catalogue = Catalogue.read(restic, Catalogue.MANIFEST);
 
         assertThatThrownBy(() -> catalogue.find(latest(catalogue).backup().getBackupId()))

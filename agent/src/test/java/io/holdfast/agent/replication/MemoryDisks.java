@@ -105,6 +105,11 @@ final class MemoryDisks implements ReplicaDisks {
     }
 
     @Override
+    public boolean encrypted(String disk) {
+        return false;
+    }
+
+    @Override
     public Device device(String disk) {
         return devices.computeIfAbsent(disk, _ -> new Device());
     }

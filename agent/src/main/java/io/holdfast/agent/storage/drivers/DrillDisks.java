@@ -23,7 +23,7 @@ public final class DrillDisks {
 
     /** The file that takes the guest's writes. */
     public static Path overlay(Disk disk) {
-        if (!disk.getVolume().matches("[A-Za-z0-9-]+\\.\\d+/\\d+")) {
+        if (!disk.getVolume().matches("[A-Za-z0-9-]+\\.\\d+/\\d+(\\.\\w+\\.qcow2)?")) {
             throw new IllegalArgumentException("disk " + disk.getDiskId() + " of a drill copy has no overlay here");
         }
         return SCRATCH.resolve(disk.getVolume());

@@ -1,0 +1,90 @@
+package io.holdfast.agent.backup;
+
+import io.holdfast.agent.encryption.EncryptedQcow2;
+import io.holdfast.agent.encryption.Luks;
+import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.system.Program;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HexFormat;
+import java.util.List;
+
+/** A disk of an encrypted VM's backup, unpacked on this host. Only this object knows its key. */
+final class EncryptedCopy {
+    private static final String SECRET = "copy";
+
+    private final Path file;
+    private final String passphrase = HexFormat.of().formatHex(Luks.newMasterKey());
+
+    EncryptedCopy(Path file) {
+        this.file = file;
+    }
+
+    static void requireFuse() throws IOException {
+        try {
+            FileChannel.open(Path.of("/dev/fuse"), StandardOpenOption.READ, StandardOpenOption.WRITE)
+                    .close();
+        } catch (IOException e) {
+            throw new IOException("the files of an encrypted VM need /dev/fuse on the host; or restore the disk", e);
+        }
+    }
+
+    /** Makes the file an empty disk, and has that written. */
+    void fill(Job job, long sizeBytes, Catalogue.Visitor<Layer.Target> writer)
+            throws IOException, InterruptedException {
+        EncryptedQcow2.create(file, sizeBytes, Nbd.BLOCK, passphrase);
+        Path socket = job.folder().resolve("nbd");
+        // Written through: a flood of dirty pages would hold up the agent's own files.
+        Process server = start(
+                job,
+                "qemu-nbd",
+                "--cache=writethrough",
+                "--socket=" + socket,
+                "--pid-file=" + job.folder().resolve(DiskServer.PID_FILE),
+                "--image-opts",
+                options());
+        try (DiskServer open = new DiskServer(server, new Nbd(socket, "", Nbd.ALLOCATION))) {
+            writer.visit(open.disk()::write);
+            open.disk().flush();
+        }
+    }
+
+    /** Mounts the plain disk over an empty file, for this user alone, while the reader works. */
+    void read(Job job, Path view, int user, Catalogue.Visitor<Path> reader) throws IOException, InterruptedException {
+        Process server = start(
+                job,
+                "qemu-storage-daemon",
+                "--blockdev=node-name=disk,read-only=on," + options(),
+                "--export=fuse,id=view,node-name=disk,allow-other=on,mountpoint=" + view,
+                "--pidfile=" + job.folder().resolve(DiskServer.PID_FILE));
+        try {
+            Files.setAttribute(view, "unix:uid", user);
+            reader.visit(view);
+        } finally {
+            Job.stop(server);
+            if (server.waitFor() != 0) {
+                // A server that was killed has left its mount.
+                DiskTools.run(List.of("umount", "--lazy", "--no-canonicalize", view.toString()));
+            }
+        }
+    }
+
+    private String options() {
+        return "driver=qcow2,file.driver=file,file.filename=" + file + ",encrypt.format=luks,encrypt.key-secret="
+                + SECRET;
+    }
+
+    private Process start(Job job, String... command) throws IOException, InterruptedException {
+        Program server = Program.endingWithAgent("TERM", List.of(command));
+        return DiskServer.listen(
+                job,
+                server.secret(
+                        server.indexOf(command[0]) + 1,
+                        passphrase.getBytes(StandardCharsets.US_ASCII),
+                        secret -> List.of("--object=secret,id=" + SECRET + ",file=" + secret)));
+    }
+}
