@@ -4033,6 +4033,7 @@ components:
         incremental: {type: boolean}
         damaged: {type: boolean, description: 'The repository lacks a layer, or a check has found it spoilt'}
         readBack: {type: boolean, description: 'All its data have been read back'}
+        encrypted: {type: boolean, description: 'It is of an encrypted VM, and is restored into encrypted volumes'}
         verified: {type: boolean, description: 'This site or a trusted one has signed it'}
         lineage: {type: string, description: 'The same for a virtual machine and all that are restored in its place'}
         presentName: {type: string, description: 'What that virtual machine is named now; empty: it does not exist here'}

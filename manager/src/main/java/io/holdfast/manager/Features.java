@@ -115,8 +115,8 @@ record Features(
         ClustersFeature.add(frame, leading::createCluster);
         CephWatch ceph = DatastoresFeature.add(frame);
         HostsFeature.add(frame, monitor, arbiter, ceph, authority, advertised);
-        RepositoryClient repositories =
-                new RepositoryClient(frame.clusters(), frame.calls(), frame.box(), backupRecords, frame.workers());
+        RepositoryClient repositories = new RepositoryClient(
+                frame.clusters(), frame.calls(), frame.box(), frame.keys(), backupRecords, frame.workers());
         RemoteDisks remotes = new RemoteDisks(frame, imports);
         VolumesFeature volumes = VolumesFeature.add(frame, repositories, remotes);
         ReplicaPlans replicas = SitesFeature.add(frame, volumes, readiness, backupRecords, identity.version());

@@ -17,6 +17,7 @@ import io.holdfast.protocol.agent.ServedDisk;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
 import io.holdfast.protocol.agent.TakeBackup;
+import io.holdfast.protocol.disk.KeyIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,8 @@ final class TwinRepository {
             case TAKE -> {
                 StoredBackup backup = work.getTake().getBackup().toBuilder()
                         .setDigest("d")
+                        .setEncrypted(work.getTake().getDisksList().stream()
+                                .anyMatch(disk -> !KeyIds.of(disk.getVolume()).isEmpty()))
                         .setFreezeFailed(unfrozen)
                         .setSignature(asked.getSignature())
                         .build();

@@ -182,6 +182,7 @@ public record BackupRoutes(
                 .frozen(backup.getFrozen())
                 .incremental(backup.getIncremental())
                 .damaged(backup.getDamaged())
+                .encrypted(backup.getEncrypted())
                 .readBytes(backup.getReadBytes())
                 .vm(References.of(backup.getVmId(), backup.getVmName()))
                 .disks(backup.getDisksList().stream()

@@ -21,6 +21,9 @@ enum BackupText {
             "{0} is off, is being migrated, or has no whole disk. Try again when it runs, or download its volumes.",
             "{0} 已关机、正在迁移，或没有完整的磁盘。请在其运行后重试，或下载它的卷。"),
     EXPORT_OPEN("The disks of {0} are exported already, as {1}. Close that export first.", "{0} 的磁盘已在导出（{1}）。请先关闭该导出。"),
+    EXPORT_ENCRYPTED(
+            "{0} is encrypted, and the client would get its plain data. Add --decrypt if it may.",
+            "{0} 已加密，客户端将得到其明文数据。如果允许，请加上 --decrypt。"),
     EXPORT_UNKNOWN("this manager does not know its checkpoint", "本管理节点不知道其检查点"),
     EXPORT_FAILED(
             "The export of {0} has failed: {1}. Drop what was read of it, and open another one.",

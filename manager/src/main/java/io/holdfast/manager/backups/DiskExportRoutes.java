@@ -82,11 +82,15 @@ public final class DiskExportRoutes {
         Fields fields = Fields.of(context.body());
         String client = name(fields, "client", fields.text("client"));
         String since = fields.has("since") ? name(fields, "since", fields.text("since")) : "";
+        boolean decrypt = fields.flag("decrypt", false);
         fields.end();
         Vm vm = found.thing();
         State state = found.loop().state();
         Placement placement = state.placements().get(vm.id());
         Sharing.refuseCopyOf(vm);
+        if (vm.encrypted() && !decrypt) {
+            throw refusal("encrypted", BackupText.EXPORT_ENCRYPTED.of(vm.name()));
+        }
         List<Disk> disks =
                 vm.guestDisks().stream().filter(disk -> !disk.readOnly()).toList();
         if (placement == null

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ public final class PlanWatch {
     /** By the plan's name. */
     private final Map<String, Look> looks = new ConcurrentHashMap<>();
 
-    /** @param failure why the repository could not be read; empty: it was */
+    /** @param failure why the repository could not be read, or its backups not be restored; empty: neither */
     private record Look(
             RecoveryPlan plan, long atMillis, List<PlanEntry> entries, List<String> lacking, String failure) {}
 
@@ -143,11 +144,27 @@ public final class PlanWatch {
                         .filter(other -> other.name().equals(plan.name()))
                         .flatMap(other -> PlanEntry.lacking(entries, other).stream())
                         .toList();
-                looks.put(plan.name(), new Look(plan, begun, entries, lacking, ""));
+                looks.put(plan.name(), new Look(plan, begun, entries, lacking, whyNoKey(entries, all)));
             }
         } catch (ProblemException failure) {
             String why = Words.of(failure).asArgument();
             plans.forEach(plan -> looks.put(plan.name(), new Look(plan, begun, List.of(), List.of(), why)));
+        }
+    }
+
+    /** A site must not learn only in a disaster that it can't encrypt. Empty: it can, or need not. */
+    private String whyNoKey(List<PlanEntry> entries, List<StoredBackup> all) {
+        Set<String> needed = entries.stream()
+                .flatMap(entry -> entry.backup().stream())
+                .map(BackupHistory.Backup::id)
+                .collect(Collectors.toSet());
+        try {
+            if (all.stream().anyMatch(backup -> backup.getEncrypted() && needed.contains(backup.getBackupId()))) {
+                tasks.client().keys().requireReady();
+            }
+            return "";
+        } catch (ProblemException unready) {
+            return Words.of(unready).asArgument();
         }
     }
 

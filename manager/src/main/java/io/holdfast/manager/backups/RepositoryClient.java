@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
@@ -53,13 +54,16 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     private final Clusters clusters;
     private final HostCalls hosts;
     private final SecretBox box;
+    private final DataKeys keys;
     private final BackupRecords records;
     private final Workers workers;
     private final BackupSignatures signatures;
     private final BackupRanks ranks = new BackupRanks();
     private final Map<HostId, String> restics = new ConcurrentHashMap<>();
 
-    public RepositoryClient(Clusters clusters, HostCalls hosts, SecretBox box, BackupRecords records, Workers workers) {
+    public RepositoryClient(
+            Clusters clusters, HostCalls hosts, SecretBox box, DataKeys keys, BackupRecords records, Workers workers) {
+        this.keys = keys;
         this.workers = workers;
         this.clusters = clusters;
         this.hosts = hosts;
@@ -117,6 +121,10 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
             Thread.currentThread().interrupt();
             throw ProblemException.of(ProblemText.BUSY);
         }
+    }
+
+    DataKeys keys() {
+        return keys;
     }
 
     /** Signs and verifies backups. */

@@ -25,6 +25,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
+import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.network.VmFilters;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
@@ -67,9 +68,12 @@ public final class VmDefinition {
     private final String text;
     private final Fields fields;
 
+    /** Of the new volumes of an encrypted VM. */
+    private final String keyId;
+
     /**
      * @param unverified a backup without a valid signature will do
-     * @throws ProblemException the backup can't be read or verified, or is damaged
+     * @throws ProblemException the backup can't be read or verified, is damaged, or needs encryption that is not ready
      */
     public VmDefinition(RepositoryClient client, Repository repository, String backupId, boolean unverified) {
         BackupProgress found = client.find(repository, backupId, unverified);
@@ -80,9 +84,12 @@ public final class VmDefinition {
         if (backup.getDamaged() && backup.getDisksList().stream().noneMatch(StoredDisk::getSpared)) {
             throw ProblemException.of(ProblemText.BACKUP_DAMAGED, backupId);
         }
+        // One key for all restores of a VM, because keys are never deleted and restore tests recur.
+        keyId = backup.getEncrypted() ? client.keys().create("restore of " + backup.getVmId()) : "";
     }
 
-    private VmDefinition(StoredBackup vm, String text) {
+    private VmDefinition(StoredBackup vm, String text, String keyId) {
+        this.keyId = keyId;
         repository = null;
         backup = vm;
         this.text = text;
@@ -91,7 +98,19 @@ public final class VmDefinition {
 
     /** Of a VM at a peer site: its id, name and disks, and what {@link #of} has given there. */
     public static VmDefinition ofReplica(StoredBackup vm, String text) {
-        return new VmDefinition(vm, text);
+        return new VmDefinition(vm, text, "");
+    }
+
+    /** For a new replica. If its original is encrypted, it gets a key of this site. */
+    public VmDefinition withKeyFrom(DataKeys keys) {
+        return backup.getEncrypted() ? new VmDefinition(backup, text, keys.create("replica of " + vmId())) : this;
+    }
+
+    /** Whether the data of this disk may go only into an encrypted volume. */
+    public boolean encrypts(String diskId) {
+        return backup.getEncrypted()
+                && backup.getDisksList().stream()
+                        .noneMatch(disk -> disk.getDiskId().equals(diskId) && disk.getPlain());
     }
 
     /** What its disks hold together; 0: unknown, for it has read only changes, or disks that tell no holes. */
@@ -355,7 +374,7 @@ public final class VmDefinition {
     }
 
     private Volume volume(String seed, String name, String diskId, long size, Datastore target) {
-        Volume empty = emptyVolume(seed, name, diskId, size, target);
+        Volume empty = emptyVolume(seed, name, diskId, size, target).encryptedWith(encrypts(diskId) ? keyId : "");
         return repository == null
                 ? empty
                 : empty.madeOf(

@@ -39,9 +39,16 @@ public final class Definitions {
                 && known.switches().equals(state.cluster().switches())) {
             return known;
         }
-        StoredBackup.Builder sizes =
-                StoredBackup.newBuilder().setVmId(vm.id().value()).setVmName(vm.name());
-        vm.disks().forEach(disk -> sizes.addDisksBuilder().setDiskId(disk.id()).setSizeBytes(disk.sizeBytes()));
+        StoredBackup.Builder sizes = StoredBackup.newBuilder()
+                .setVmId(vm.id().value())
+                .setVmName(vm.name())
+                .setEncrypted(vm.encrypted());
+        // A plain disk gets a plain replica, or it could not take a failback.
+        vm.disks()
+                .forEach(disk -> sizes.addDisksBuilder()
+                        .setDiskId(disk.id())
+                        .setSizeBytes(disk.sizeBytes())
+                        .setPlain(vm.encrypted() && disk.keyId().isEmpty()));
         ByteString content = Definition.newBuilder()
                 .setVm(sizes)
                 .setJson(VmDefinition.of(state, vm))

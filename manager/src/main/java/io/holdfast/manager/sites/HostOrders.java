@@ -102,9 +102,13 @@ final class HostOrders {
     }
 
     private static boolean replicates(State state, Host host) {
+        return knows(state, host, Hello::knowsReplication);
+    }
+
+    private static boolean knows(State state, Host host, Predicate<Hello> ability) {
         return state.health().get(host.id()) instanceof HostHealth health
                 && health.hello() instanceof Hello hello
-                && hello.knowsReplication();
+                && ability.test(hello);
     }
 
     private void add(Plan plan, Vm vm, Function<HostId, Replicate.Builder> orders) {
@@ -137,7 +141,8 @@ final class HostOrders {
         Datastore[] datastores =
                 vm.datastores().stream().map(state.datastores()::get).toArray(Datastore[]::new);
         List<Host> able = HostCalls.allReaching(state, datastores).stream()
-                .filter(host -> replicates(state, host))
+                .filter(host ->
+                        replicates(state, host) && (!vm.encrypted() || knows(state, host, Hello::knowsEncryption)))
                 .toList();
         return able.isEmpty()
                 ? null

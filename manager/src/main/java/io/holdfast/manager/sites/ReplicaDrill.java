@@ -143,6 +143,7 @@ final class ReplicaDrill implements PlanRuns.Course {
             if (!PlanKeeper.hasRoom(sites, plan)) {
                 return run;
             }
+            sites.requireKeys(plan);
             new CopyMaker(sites, plan).add(run, held);
         }
         return run.withEach(line -> {

@@ -58,7 +58,8 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
         if (!Lineage.of(id.value()).equals(entry.lineage())) {
             throw SiteText.VM_GONE.refusal();
         }
-        VmDefinition.Restored shape = ReplicaShape.of(plan, plan.home().number(), definition, id, null);
+        VmDefinition.Restored shape = ReplicaShape.of(
+                plan, plan.home().number(), definition.withKeyFrom(sites.frame().keys()), id, null);
         List<Disk> disks = new ArrayList<>(shape.vm().disks().stream()
                 .map(disk -> ReplicaShape.readOnly(disk, false))
                 .toList());
@@ -86,8 +87,10 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
         }
         List<Volume> added = new ArrayList<>();
         for (Disk theirs : shape.vm().disks()) {
+            String keyId = definition.encrypts(theirs.id()) ? keyFor(vm, present, theirs.id()) : "";
             if (ReplicaShape.disk(present, theirs.id()).isEmpty()) {
-                added.add(volume(vm, theirs.id(), theirs.datastore(), theirs.sizeBytes()));
+                added.add(volume(vm, theirs.id(), theirs.datastore(), theirs.sizeBytes())
+                        .encryptedWith(keyId));
                 disks.add(ReplicaShape.readOnly(theirs, false)
                         .withVolume(added.getLast().file()));
             }
@@ -99,6 +102,15 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
                         && volume.source() == null
                         && disks.stream().anyMatch(volume::is))
                 .forEach(this::make);
+    }
+
+    /** @throws ProblemException the replica was made while this disk, or the whole VM, was plain */
+    private static String keyFor(Vm replica, List<Disk> present, String disk) {
+        String keyId = ReplicaShape.disk(present, disk).map(Disk::keyId).orElse(replica.keyId());
+        if (keyId.isEmpty()) {
+            throw SiteText.PLAIN_REPLICA.refusal(disk);
+        }
+        return keyId;
     }
 
     /** A disk that the original has lost stays while a point has it, or while the points are not known. */
@@ -141,7 +153,8 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
                 .filter(disk -> !disk.readOnly())
                 .findFirst()
                 .orElse(vm.disks().getFirst());
-        return volume(vm, Replica.JOURNAL, beside.datastore(), Replica.journalBytes(vm.disks()));
+        return volume(vm, Replica.JOURNAL, beside.datastore(), Replica.journalBytes(vm.disks()))
+                .encryptedWith(vm.keyId());
     }
 
     private Volume volume(Vm vm, String disk, DatastoreId datastore, long sizeBytes) {

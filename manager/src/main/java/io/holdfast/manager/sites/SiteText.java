@@ -61,6 +61,9 @@ enum SiteText {
     VM_GONE("The VM is gone. Restore it, or take it out of the plan.", "该虚拟机已不存在。请恢复它，或将其移出计划。"),
     NO_DATASTORE("There is no datastore {0}. Name one in the plan.", "没有数据存储 {0}。请在计划中指定一个。"),
     NO_HOST("No host with its disks answers, or its agent is too old to replicate.", "拥有其磁盘的主机没有应答，或其代理版本过旧，无法复制。"),
+    PLAIN_REPLICA(
+            "Its disk {0} is encrypted, but its replica is not. Take the VM out of the plan, delete the replica with its volumes, and add the VM again.",
+            "其磁盘 {0} 已加密，但副本未加密。请将该虚拟机移出计划，删除副本及其卷，然后重新加入。"),
     UNSENT_UNSAFE(
             "Its unsent writes can't be kept as a snapshot, so its disks stay as they are: {0}",
             "无法将其未发送的写入保存为快照，因此其磁盘保持不变：{0}"),

@@ -50,6 +50,11 @@ record Sites(Frame frame, SiteRecords records, Sights sights, Definitions defini
                 .orElse(null);
     }
 
+    /** @throws ProblemException this site could not start an encrypted VM of the plan */
+    void requireKeys(Plan plan) {
+        plan.members().forEach(vm -> vm.disks().forEach(disk -> frame.keys().require(disk.keyId())));
+    }
+
     /** Its VMs stay, and so do its replicas. */
     void remove(Plan plan) {
         records.alone(() -> {

@@ -81,6 +81,7 @@ final class TakeOver implements PlanRuns.Course {
             if (!PlanKeeper.hasRoom(sites, plan)) {
                 return run;
             }
+            sites.requireKeys(plan);
             Arrival.requirePossible(plan, run.actor());
             return run.to(PlanRun.Stage.READY);
         } catch (ProblemException refused) {
