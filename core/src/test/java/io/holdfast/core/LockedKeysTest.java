@@ -9,6 +9,8 @@ import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Memory;
+import io.holdfast.core.volumes.SnapshotId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +54,13 @@ class LockedKeysTest {
 
         assertThat(world.placement(1).only(1)).isTrue();
         assertThat(world.runningOn(VM)).isEqualTo(host.id);
+    }
+
+    @Test
+    void memoryIsNeverSaved() {
+        runLocked();
+        Request suspend = new Request.AddSnapshot(new SnapshotId("s"), VM, "s", "", "", Memory.Wish.SUSPEND);
+        assertThat(world.request(suspend).toString()).contains("ENCRYPTION_MEMORY");
     }
 
     @Test

@@ -5,13 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import io.holdfast.api.Api;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.manager.keys.PlayedKeyServer;
 import io.holdfast.manager.store.DefinitionsJson;
 import io.holdfast.protocol.disk.KeyIds;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -134,12 +132,7 @@ class EncryptionRoutesTest extends InventoryRig {
     void managerThatStartsWithoutItsKeyServerSaysSoAndTheRecoveryKeyUnlocksIt() throws Exception {
         String recovery = saveRecoveryKey();
         try (PlayedKeyServer server = new PlayedKeyServer(directory)) {
-            String login = new Api.NewKeyServer()
-                    .addresses(List.of(server.address()))
-                    .caCertificate(Files.readString(server.ca()))
-                    .clientCertificate(Files.readString(server.certificate()))
-                    .clientKey(Files.readString(server.key()))
-                    .toString();
+            String login = server.login();
             refused("key-server-address", root, "PUT", "/encryption/key-server", login.replace("127.0.0.1", "a/b"));
             refused("key-server-certificate", root, "PUT", "/encryption/key-server", login.replace("PRIVATE", "X"));
             done(root, "PUT", "/encryption/key-server", login);

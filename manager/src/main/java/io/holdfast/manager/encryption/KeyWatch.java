@@ -4,7 +4,7 @@ import io.holdfast.core.text.Message;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.keys.KeyCustody;
 import io.holdfast.manager.keys.KeySettings;
-import io.holdfast.manager.keys.StandbyKeys;
+import io.holdfast.manager.keys.PeerKeys;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.AccessRecord;
@@ -29,7 +29,7 @@ final class KeyWatch {
     private final Frame frame;
     private final KeyCustody custody;
     private final LockedKeys locked;
-    private final StandbyKeys standby;
+    private final PeerKeys peers;
     private final Consumer<AccessRecord> offer;
     private final StandingAlarms alarms;
     private final Jobs<String> jobs;
@@ -45,7 +45,7 @@ final class KeyWatch {
         this.custody = custody;
         this.locked = locked;
         this.offer = offer;
-        standby = new StandbyKeys(frame.keys(), frame.ledger(), frame.box());
+        peers = new PeerKeys(frame.keys(), frame.ledger(), frame.box());
         alarms = frame.alarms().standing();
         jobs = frame.workers().jobs("key-work");
     }
@@ -85,7 +85,7 @@ final class KeyWatch {
         return custody.settings() instanceof KeySettings now && now.source().server() != null;
     }
 
-    private void look() throws DeposedException {
+    private void look() {
         if (frame.clusters().all().isEmpty()) {
             return; // One of a pair has not read the database yet.
         }
@@ -104,10 +104,22 @@ final class KeyWatch {
         if (leadership.leads() && !custody.locked() && !settings.equals(rewrapped)) {
             jobs.begin(KEYS, () -> rewrap(settings));
         }
-        if (leadership.pair() && leadership.leads()) {
-            standby.answer();
-        } else if (leadership.pair()) {
-            standby.ask(leadership.node(), offer);
+        if (leadership.pair()) {
+            peers.ask(leadership.node(), this::store);
+            peers.answer(this::store);
+        }
+    }
+
+    /** A leader keeps the connection of an offer free for its lease. */
+    private void store(AccessRecord word) {
+        try {
+            if (frame.leadership().leads()) {
+                frame.ledger().storeAccess(List.of(word));
+            } else {
+                offer.accept(word);
+            }
+        } catch (DeposedException lost) {
+            throw new StorageException("Another manager leads", lost);
         }
     }
 

@@ -36,8 +36,10 @@ public final class LockedKeys {
         boolean any = false;
         for (ClusterLoop loop : clusters.all()) {
             State state = loop.state();
+            Seen before = seen.get(state.cluster().id());
             Set<String> locked = locked(state);
-            if (!locked.equals(state.working.lockedKeys())) {
+            // What was told before may still wait in the loop's queue.
+            if ((before != null && !locked.equals(before.locked())) || !locked.equals(state.working.lockedKeys())) {
                 loop.learn(now -> new Event.KeysLocked(now, List.copyOf(locked)));
                 state.hosts().keySet().forEach(host -> link.supplyKeys(state, host));
             }

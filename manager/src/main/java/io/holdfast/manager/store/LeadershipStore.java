@@ -29,7 +29,7 @@ public interface LeadershipStore extends AutoCloseable {
     /** Gives the row up; false: it is not this holder's of this epoch. */
     boolean release(String holder, long epoch);
 
-    /** Stores a standby's word to the leader. It needs no leadership, so it is only ever a request. */
+    /** Stores a standby's word to the leader. It needs no leadership, so no decision but a hand-over may rest on it. */
     void offer(AccessRecord word);
 
     /** Name of the node on which a holder runs. */

@@ -156,9 +156,9 @@ class KeyCustodyTest {
         }
         Node standby = start();
         assertThat(standby.custody.lockedKeys()).containsExactly(id);
-        StandbyKeys asking = new StandbyKeys(standby.keys, ledger, box);
+        PeerKeys asking = new PeerKeys(standby.keys, ledger, box);
         asking.ask("b", this::put);
-        new StandbyKeys(leader.keys, ledger, box).answer();
+        new PeerKeys(leader.keys, ledger, box).answer(this::put);
         asking.ask("b", this::put);
         String later = leader.keys.create("later");
         standby.keys.refresh(true);

@@ -2,6 +2,7 @@ package io.holdfast.manager.keys;
 
 import static io.holdfast.manager.keys.Ttlv.structure;
 
+import io.holdfast.api.Api;
 import io.holdfast.manager.pki.CertificateAuthority;
 import io.holdfast.manager.pki.IssuedCertificate;
 import io.holdfast.manager.pki.PemKeyStore;
@@ -23,6 +24,9 @@ public final class PlayedKeyServer implements AutoCloseable {
 
     /** It hangs up without an answer. */
     public volatile boolean down;
+
+    /** It is down after its next client. */
+    public volatile boolean once;
 
     private final Path directory;
     private final SSLServerSocket listener;
@@ -61,6 +65,16 @@ public final class PlayedKeyServer implements AutoCloseable {
         return directory.resolve("client.key");
     }
 
+    /** The body of the request that sets it. */
+    public String login() throws IOException {
+        return new Api.NewKeyServer()
+                .addresses(List.of(address()))
+                .caCertificate(Files.readString(ca()))
+                .clientCertificate(Files.readString(certificate()))
+                .clientKey(Files.readString(key()))
+                .toString();
+    }
+
     private void serve() {
         while (!listener.isClosed()) {
             try (Socket socket = listener.accept()) {
@@ -72,6 +86,9 @@ public final class PlayedKeyServer implements AutoCloseable {
                 }
             } catch (IOException | IndexOutOfBoundsException over) {
                 // The client has gone, or asks for a key that is not here.
+            }
+            if (once) {
+                down = true;
             }
         }
     }

@@ -35,10 +35,18 @@ public final class EncryptedVms {
         return locked(turn, vm) != null ? turn.hosts().keySet() : unaware(turn);
     }
 
+    static boolean bars(StepDraft turn, Vm vm, HostId host) {
+        return vm.encrypted() && (locked(turn, vm) != null || unaware(turn.health(host)));
+    }
+
+    private static boolean unaware(HostHealth host) {
+        return host.hello() instanceof Hello hello && !hello.knowsEncryption();
+    }
+
     /** Their agents would take an encrypted volume for a plain one. */
     public static List<HostId> unaware(StepDraft turn) {
         return turn.health.values().stream()
-                .filter(host -> host.hello() instanceof Hello hello && !hello.knowsEncryption())
+                .filter(EncryptedVms::unaware)
                 .map(HostHealth::host)
                 .toList();
     }

@@ -54,6 +54,7 @@ public final class LiveTargets {
             return SHARED_DISK;
         }
         if (MachineVersions.lacks(turn.health(target), vm.hardware())
+                || EncryptedVms.bars(turn, vm, target)
                 || HostCapacity.ignoresShares(turn, vm, target)
                 || HomeGuard.lacksSiteLease(turn.health(target), vm)
                 || HostCapacity.copies(turn).whyNot(vm, target) != null) {

@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.HaSettings;
@@ -158,6 +159,7 @@ public final class GuestHeartbeats {
         return !turn.haPaused()
                 && whole != null
                 && !whole.migrating()
+                && !(turn.findVm(placement.vm()) instanceof Vm vm && EncryptedVms.locked(turn, vm) != null)
                 && !turn.recoveries.containsKey(placement.vm())
                 && !turn.stops.containsKey(RunKey.of(placement))
                 && turn.frozenWith(placement.vm()) == null;

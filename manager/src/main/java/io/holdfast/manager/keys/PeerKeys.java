@@ -2,7 +2,6 @@ package io.holdfast.manager.keys;
 
 import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.store.AccessRecord;
-import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.StorageException;
@@ -12,10 +11,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a standby the leader's key-encryption key, so that a pair needs no key server while one of its managers lives.
- * The standby asks through the database, with a public key whose private half never leaves its memory.
+ * Passes the key-encryption key between the managers of a pair, so that they need no key server while one of them
+ * lives. A manager asks through the database, with a public key whose private half never leaves its memory.
  */
-public final class StandbyKeys {
+public final class PeerKeys {
     /** By node: the id of the key and the public key. It is sealed, so only a manager can ask. */
     private static final RecordKind<String> ASKED = new RecordKind<>("kek-request", String.class);
 
@@ -27,13 +26,13 @@ public final class StandbyKeys {
     private @Nullable RecoveryKey own;
     private String asked = "";
 
-    public StandbyKeys(DataKeys keys, Ledger ledger, SecretBox box) {
+    public PeerKeys(DataKeys keys, Ledger ledger, SecretBox box) {
         ring = keys.ring;
         this.ledger = ledger;
-        this.box = new SecretBox(box.derive("standby keys"));
+        this.box = new SecretBox(box.derive("peer keys"));
     }
 
-    /** One step of a standby. */
+    /** One step of a manager that may lack the key. */
     public void ask(String node, Consumer<AccessRecord> offer) {
         if (!(ring.settings() instanceof KeySettings settings)
                 || ring.kek(settings).isPresent()) {
@@ -49,8 +48,8 @@ public final class StandbyKeys {
         }
     }
 
-    /** One step of the leader. */
-    public void answer() throws DeposedException {
+    /** One step of a manager that may have it. */
+    public void answer(Consumer<AccessRecord> offer) {
         if (!(ring.settings() instanceof KeySettings settings)
                 || settings.source().server() == null
                 || ring.kek(settings).isEmpty()) {
@@ -65,7 +64,7 @@ public final class StandbyKeys {
                 if (!answers(GIVEN.among(rows).get(each.getKey()), settings, publicKey)) {
                     String sealed = SealedKey.of(ring.kek(settings).orElseThrow(), publicKey)
                             .text();
-                    ledger.storeAccess(List.of(GIVEN.row(each.getKey(), sealed)));
+                    offer.accept(GIVEN.row(each.getKey(), sealed));
                 }
             }
         }
