@@ -521,6 +521,13 @@ class CephTest {
         assertThat(ceph(stored + " - | cksum")).isEqualTo(kept);
     }
 
+    @Test
+    @Order(8)
+    void anEncryptedReplicaKeepsAPointForADrillAndSettlesOnIt() throws Exception {
+        TestAuthority sites = new TestAuthority(directory.resolve("sites"), "127.0.0.1", "site");
+        new EncryptedCephReplica(two.manager(), network, STORE, two.vm(40).build()).play(sites);
+    }
+
     private List<String> sharedClients() throws Exception {
         return ceph("rbd status vms/shared | grep -o '10[.][0-9.:/]*'").lines().toList();
     }

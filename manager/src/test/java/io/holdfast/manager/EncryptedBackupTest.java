@@ -32,7 +32,8 @@ class EncryptedBackupTest extends BackupRoutesRig {
         assertThat(send(409, "POST", "/vms/vault/disk-exports", "{'client': 'tape'}")
                         .toString())
                 .contains("--decrypt");
-        send(201, "POST", "/vms/vault/disk-exports", "{'client': 'tape', 'decrypt': true}");
+        JsonNode export = send(201, "POST", "/vms/vault/disk-exports", "{'client': 'tape', 'decrypt': true}");
+        send(204, "POST", "/vms/vault/disk-exports/" + export.path("checkpoint").asText() + "/actions/close", "");
         until(() -> text("/audit").replace("\\", "").contains("\"decrypt\":true"));
 
         moveTo(secondSite);

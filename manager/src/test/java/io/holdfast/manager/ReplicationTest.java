@@ -3,7 +3,6 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.holdfast.core.inventory.Disk;
 import io.holdfast.protocol.agent.StartVm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,48 +66,6 @@ class ReplicationTest {
                 "/recovery-plans/" + plan,
                 "{'site': 'b', 'groups': "
                         + Stream.of(groups).map(vm -> "{'vms': ['" + vm + "']}").toList() + more + "}");
-    }
-
-    @Test
-    void anEncryptedVmGetsAReplicaOnlyUnderAKeyOfTheStandbySite() {
-        saveRecoveryKey(a);
-        a.must(
-                "POST",
-                "/vms",
-                "{'name': 'vault', 'cpuCores': 1, 'memoryBytes': 67108864, 'encrypted': true, "
-                        + "'hardware': {'firmware': 'uefi'}, 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}");
-        a.finish("POST", "/vms/vault/actions/start", "");
-        set("vault", "", "vault");
-        a.until("the refusal", () -> TwoSites.replication(a, "vault").toString().contains("recovery key"));
-        assertThat(keysOfVault(b)).isEmpty();
-
-        saveRecoveryKey(b);
-        sites.awaitRpo("vault");
-        a.must("POST", "/vms/vault/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
-        b.until("two disks, firmware and journal", () -> keysOfVault(b).size() == 4);
-        assertThat(keysOfVault(b)).doesNotContain("").doesNotContainAnyElementsOf(keysOfVault(a));
-
-        sites.awaitRpo("vault");
-        run(a, "vault", "switch-over", "", "done");
-        sites.awaitRpo("vault");
-        a.until("its journal", () -> keysOfVault(a).size() == 4);
-        assertThat(keysOfVault(a)).doesNotContain("");
-    }
-
-    private static void saveRecoveryKey(TaskWorld site) {
-        String key = site.must("POST", "/encryption/recovery-key", "")
-                .path("recoveryKey")
-                .asText();
-        site.must("PUT", "/encryption/recovery-key", "{'recoveryKey': '" + key + "'}");
-    }
-
-    private static List<String> keysOfVault(TaskWorld site) {
-        return site.manager.manager.clusters().states().stream()
-                .flatMap(state -> state.vms().values().stream())
-                .filter(vm -> vm.name().equals("vault"))
-                .flatMap(vm -> vm.disks().stream())
-                .map(Disk::keyId)
-                .toList();
     }
 
     @Test

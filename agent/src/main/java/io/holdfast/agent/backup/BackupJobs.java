@@ -288,7 +288,12 @@ public final class BackupJobs implements Runnable {
                 .get()
                 .datastores()
                 .getOrDefault(asked.getDatastore().getDatastoreId(), asked.getDatastore());
+        if (Encryption.of(asked.getFile()) && !Drivers.of(datastore).abilities().qcow2()) {
+            // A LUKS container is zeroed first, which can take hours.
+            job.fallsSilent();
+        }
         volumes.fill(datastore, asked.getFile(), sizeBytes, work.getJobId(), (draft, room) -> {
+            job.at(0);
             if (asked.getOverlay()) {
                 served.prepare(work, draft);
             } else {

@@ -30,6 +30,7 @@ final class Job {
     private long movedNanos = System.nanoTime();
     private String failure = "";
     private boolean committed;
+    private boolean silent;
     private String signature = "";
 
     Job(Path folder) {
@@ -63,7 +64,12 @@ final class Job {
     }
 
     synchronized boolean stuck() {
-        return System.nanoTime() - movedNanos > STUCK_NANOS;
+        return !silent && System.nanoTime() - movedNanos > STUCK_NANOS;
+    }
+
+    /** Until the next progress, a tool works that has a watch of its own. */
+    synchronized void fallsSilent() {
+        silent = true;
     }
 
     synchronized boolean failed() {
@@ -74,6 +80,7 @@ final class Job {
     synchronized void at(double share) throws IOException {
         check();
         movedNanos = System.nanoTime();
+        silent = false;
         progress = BackupProgress.newBuilder().setPercent((int) (100 * share)).build();
     }
 
