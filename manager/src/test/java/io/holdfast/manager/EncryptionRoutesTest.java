@@ -159,6 +159,19 @@ class EncryptionRoutesTest extends InventoryRig {
     }
 
     @Test
+    void cancelledEncryptionLeavesTheVmAsItWas() {
+        saveRecoveryKey();
+        JsonNode disks = done(root, "POST", "/vms", vm("'name': 'web'")).path("disks");
+        agents.slow = command -> command.hasCopyVolume();
+        String task = done(root, "POST", "/vms/web/actions/encrypt", "")
+                .path("taskId")
+                .asText();
+        done(root, "POST", "/tasks/" + task + "/actions/cancel", "");
+
+        assertThat(get("/vms/web").path("disks")).isEqualTo(disks);
+    }
+
+    @Test
     void olderAgentNeverHearsOfAnEncryptedVolume() {
         saveRecoveryKey();
         done(root, "POST", "/volumes", "{'datastore': 'shared', 'name': 'v', 'sizeBytes': 1048576, 'encrypted': true}");

@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.keys.RecoveryKey;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
@@ -108,6 +109,7 @@ final class TaskTrials {
             case FETCH -> fetch();
             case UPLOAD -> upload();
             case DISK_MOVE -> diskMove(variant == 0 ? world.runningVm() : world.stoppedVm());
+            case ENCRYPTION -> encryption(world.stoppedVm());
             case MAINTENANCE -> drain("maintenance", "{'enabled': true}");
             case HOST_SHUTDOWN -> drain("shutdown", "{}");
             case CLUSTER_SHUTDOWN -> clusterShutdown();
@@ -352,6 +354,17 @@ final class TaskTrials {
                                 world.get("/volumes/" + name).path("stage").asText())
                         .isEqualTo("ready"))
                 .orInterrupted();
+    }
+
+    private Trial encryption(String vm) {
+        world.must(
+                "PUT",
+                "/encryption/recovery-key",
+                "{'recoveryKey': '" + RecoveryKey.random().text() + "'}");
+        return post("/vms/" + vm + "/actions/encrypt", "")
+                .then(() -> assertThat(
+                                world.get("/vms/" + vm).path("encryption").asText())
+                        .isEqualTo("full"));
     }
 
     private Trial diskMove(String vm) {

@@ -20,6 +20,7 @@ public enum TaskKind {
     FETCH(Scope.CLUSTER, "POST /volumes", "Fetch {0}", "下载 {0}"),
     UPLOAD(Scope.CLUSTER, null, "Upload {0}", "上传 {0}"),
     DISK_MOVE(Scope.CLUSTER, "POST /volumes", "Migrate a disk of {0} to datastore {1}", "将 {0} 的磁盘迁移到数据存储 {1}"),
+    ENCRYPTION(Scope.CLUSTER, "POST /vms/{vm}/actions/encrypt", "Encrypt {0}", "加密 {0}"),
     MAINTENANCE(
             Scope.CLUSTER,
             "POST /hosts/{host}/actions/maintenance",

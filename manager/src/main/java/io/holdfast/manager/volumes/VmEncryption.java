@@ -19,14 +19,12 @@ import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.keys.KeyProblem;
 import io.holdfast.manager.problem.Words;
-import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Encrypts a VM that is off: each plain disk moves into an encrypted volume on its datastore. */
 record VmEncryption(Frame frame, VolumeWorks works) {
@@ -63,15 +61,9 @@ record VmEncryption(Frame frame, VolumeWorks works) {
                                                 .<Request>map(Request.AddVolume::new)
                                                 .toList(),
                                         now -> answer(now, vm))
-                                .begins(_ -> targets.isEmpty() ? null : task(state, vm, targets)));
-    }
-
-    private static NewTask task(State state, Vm vm, List<Volume> targets) {
-        String datastores = targets.stream()
-                .map(volume -> VolumeRoutes.datastore(state, volume).name())
-                .distinct()
-                .collect(Collectors.joining(", "));
-        return VolumeTask.of(TaskKind.DISK_MOVE, Task.Subject.of(vm), datastores, targets);
+                                .begins(_ -> targets.isEmpty()
+                                        ? null
+                                        : VolumeTask.of(TaskKind.ENCRYPTION, Task.Subject.of(vm), "", targets)));
     }
 
     private void refuse(State state, Vm vm) {

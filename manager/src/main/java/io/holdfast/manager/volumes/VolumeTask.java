@@ -128,7 +128,7 @@ public record VolumeTask(VolumeMaker maker) implements Follower {
     }
 
     private static @Nullable Vm newVm(Task task, State state) {
-        return task.kind() == TaskKind.DISK_MOVE
+        return task.kind() == TaskKind.DISK_MOVE || task.kind() == TaskKind.ENCRYPTION
                 ? null
                 : state.vms().get(new VmId(task.subject().id()));
     }
