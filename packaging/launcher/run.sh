@@ -69,7 +69,7 @@ lab_packages() {
   case ${1:-} in installation | soak) echo "$1" ;; esac
   [ "${1:-}" != walk ] || printf 'planes\nansible\n'
   [ "${2:-}" != cloud-image ] || echo installation
-  case ${2:-} in peers | daily-tasks | shared-disks) echo "$2" ;; esac
+  case ${2:-} in peers | daily-tasks | shared-disks | encryption) echo "$2" ;; esac
   case ${2:-} in
     service) echo service ;;
     import) echo vsphere ;;
