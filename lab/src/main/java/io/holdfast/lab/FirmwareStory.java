@@ -24,8 +24,10 @@ final class FirmwareStory {
     private static final String SMALL = " --cpu 1 --memory 128MiB";
 
     private final WalkSite site;
+    private final boolean encrypted;
 
-    FirmwareStory(WalkSite site) {
+    FirmwareStory(WalkSite site, boolean encrypted) {
+        this.encrypted = encrypted;
         this.site = site;
     }
 
@@ -36,6 +38,9 @@ final class FirmwareStory {
     static final class Run implements Callable<Integer> {
         @Option(names = "--storage", defaultValue = "directory", description = "directory (default), ceph or san")
         String storage = "";
+
+        @Option(names = "--encrypted", description = "the VM is encrypted, and so must each copy of it be")
+        boolean encrypted;
 
         @Option(names = "--keep", description = "keep the lab's folder (logs, disks) at the end")
         boolean keep;
@@ -56,7 +61,7 @@ final class FirmwareStory {
                 WalkSite site =
                         chosen == Site.Storage.SAN ? SanWalkSite.build(progress) : WalkSite.build(chosen, 2, progress);
                 try {
-                    new FirmwareStory(site).tell(progress);
+                    new FirmwareStory(site, encrypted).tell(progress);
                 } finally {
                     site.keepLogs();
                 }
@@ -90,7 +95,12 @@ final class FirmwareStory {
         Path folder = site.folder().resolve("firmware");
         Shell.run("bash", Programs.here().home().resolve(MAKER).toString(), folder.toString());
         site.type("image upload " + folder.resolve("disk.raw") + " --name counter --datastore " + ONE);
-        site.type("vm create a --image counter --firmware uefi --tpm --disk-bus virtio-blk" + SMALL);
+        if (encrypted) {
+            site.type("encryption create-recovery-key --output " + EncryptionStory.RECOVERY_KEY);
+            site.type("encryption confirm-recovery-key --file " + EncryptionStory.RECOVERY_KEY);
+        }
+        site.type("vm create a --image counter --firmware uefi --tpm --disk-bus virtio-blk" + SMALL
+                + (encrypted ? " --encrypted" : ""));
         start("a");
         sees("a", 0, 0);
         return count("a", 1);
@@ -226,6 +236,9 @@ final class FirmwareStory {
                 site.patienceMillis() * 2,
                 () -> vm + " does not say '" + wanted + "', but "
                         + said(vm).stream().distinct().toList());
+        SanTrials.require(
+                site.client().get("/vms/" + vm).path("encryption").asText().equals(encrypted ? "full" : "none"),
+                vm + " has changed its encryption");
         return vm + " sees " + wanted;
     }
 

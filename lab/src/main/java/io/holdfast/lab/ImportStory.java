@@ -32,6 +32,14 @@ final class ImportStory {
         SanTrials.require(api.items("/vms").isEmpty(), "the new manager knows VMs");
     }
 
+    /** The host loses its power, and all that its agent knew. */
+    static void reinstall(LabHost host) {
+        host.powerCut();
+        String folder = host.folder().toString();
+        Shell.run("rm", "-rf", folder + "/enrolment", folder + "/var/lib/holdfast", folder + "/etc/holdfast");
+        host.powerOn();
+    }
+
     /** Requires that a request is refused with these words, and without advice to erase anything. */
     void refused(String path, Map<String, ?> body, String words) {
         String answer;

@@ -83,6 +83,7 @@ final class PlanesBench implements Callable<Integer> {
                 RealGuestCommands.CloudImage.class,
                 RealGuestCommands.Import.class,
                 DailyTasks.class,
+                EncryptionStory.Run.class,
                 FirmwareStory.Run.class,
                 HealingStory.class,
                 KvmStory.class,

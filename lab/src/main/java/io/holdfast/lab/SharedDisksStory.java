@@ -1,6 +1,5 @@
 package io.holdfast.lab;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
 import java.nio.file.Path;
@@ -9,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -80,10 +78,7 @@ final class SharedDisksStory {
 
         @Override
         public Integer call() {
-            Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
-            file.ifPresent(DemoCommand::checkWritable);
-            // A lab that can't be built must not leave the result of an earlier one.
-            file.ifPresent(path -> write(path, Map.of("passed", false)));
+            StoryResult result = new StoryResult(json);
             if (!LabLauncher.inside()) {
                 makeImage();
                 return Instance.launch(keep, false);
@@ -93,13 +88,9 @@ final class SharedDisksStory {
             try (Progress progress = new Progress(Terminal.standard())) {
                 story.tell(progress);
             } finally {
-                file.ifPresent(path -> write(path, story.figures));
+                result.write(story.figures);
             }
             return 0;
-        }
-
-        private static void write(Path file, Map<String, ?> figures) {
-            LabHost.write(file, new ObjectMapper().valueToTree(figures).toPrettyString() + "\n");
         }
     }
 

@@ -264,14 +264,14 @@ final class StorageTrials {
         ImportStory story = new ImportStory(lab, session.cluster());
         story.destroyManager();
         // The third host knows nothing of the loss, and goes on renewing its leases.
-        lab.hosts().subList(0, 2).forEach(this::reinstall);
+        lab.hosts().subList(0, 2).forEach(ImportStory::reinstall);
         session.cluster().addHost(lab.hosts().getFirst());
         until(() -> api.get("/status").at("/hosts/connected").asInt() == 1, "the first host does not join");
         Map<String, ?> files = Map.of("path", store.toString());
         Map<String, ?> pool = CephServer.access(CephServer.POOL, CephServer.USER);
         story.refused("/datastores", Map.of("name", FILES, "sharedPath", files), "is in use");
         story.refused("/datastore-imports", Map.of("name", ceph, "ceph", pool, "formerHostsOff", true), "is in use");
-        reinstall(lab.hosts().getLast());
+        ImportStory.reinstall(lab.hosts().getLast());
         lab.hosts().subList(1, 3).forEach(session.cluster()::addHost);
         until(() -> api.get("/status").at("/hosts/connected").asInt() == 3, "the hosts do not join");
         story.refused("/datastores", Map.of("name", FILES, "sharedPath", files), "datastore import");
@@ -290,14 +290,6 @@ final class StorageTrials {
         int things = story.requireAllBack();
         api.delete("/vms/" + MOVER + "/snapshots/kept");
         return new Result(millis, things + " VMs, volumes and snapshots are back; alarms: " + api.items("/alarms"));
-    }
-
-    /** The host loses its power, and all that its agent knew. */
-    private void reinstall(LabHost host) {
-        host.powerCut();
-        String folder = host.folder().toString();
-        Shell.run("rm", "-rf", folder + "/enrolment", folder + "/var/lib/holdfast", folder + "/etc/holdfast");
-        host.powerOn();
     }
 
     private Result failover(boolean power) {

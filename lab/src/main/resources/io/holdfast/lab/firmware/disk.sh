@@ -1,7 +1,7 @@
 #!/bin/bash
-# disk.sh FOLDER: makes FOLDER/disk.raw, from which UEFI boots the guest.c beside this script.
+# disk.sh FOLDER [SOURCE]: makes FOLDER/disk.raw, from which UEFI boots SOURCE, or the guest.c beside this script.
 set -euo pipefail
-source=$(dirname "$(realpath "$0")")/guest.c
+source=$(realpath "${2:-$(dirname "$0")/guest.c}")
 mkdir -p "$1"
 cd "$1"
 gcc -Os -ffreestanding -fno-stack-protector -fno-asynchronous-unwind-tables -fcf-protection=none -mgeneral-regs-only \

@@ -1,0 +1,30 @@
+package io.holdfast.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EncryptionCostTest {
+    private static final EncryptionCost.Times QUIET = times(1000, 500L, 510L, 520L);
+
+    private static EncryptionCost.Times times(long orderedMillis, Long... startMillis) {
+        return new EncryptionCost.Times(orderedMillis, 0, List.of(startMillis));
+    }
+
+    @Test
+    void stallsAndOneLuckyStartAreNoCost() {
+        assertThat(new EncryptionCost(QUIET, times(1000, 4000L, 600L, 9000L)).tooSlow())
+                .isFalse();
+        assertThat(new EncryptionCost(times(1000, 2000L, 500L, 2100L), times(1000, 2100L, 2200L, 2300L)).tooSlow())
+                .isFalse();
+    }
+
+    @Test
+    void aSlowerStartOrALaterOrderIsACost() {
+        assertThat(new EncryptionCost(QUIET, times(1000, 820L, 4000L, 9000L)).tooSlow())
+                .isTrue();
+        assertThat(new EncryptionCost(QUIET, times(1320, 500L, 510L, 520L)).tooSlow())
+                .isTrue();
+    }
+}
