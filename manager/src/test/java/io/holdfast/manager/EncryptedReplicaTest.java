@@ -40,12 +40,13 @@ class EncryptedReplicaTest {
 
         saveRecoveryKey(b);
         sites.awaitRpo("vault");
+        run(b, "test-failover", "{}");
         a.must("POST", "/vms/vault/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
         b.until("two disks, firmware and journal", () -> keysOfVault(b).size() == 4);
         assertThat(keysOfVault(b)).doesNotContain("").doesNotContainAnyElementsOf(keysOfVault(a));
 
         sites.awaitRpo("vault");
-        run(b, "drill", "{}");
+
         run(a, "switch-over", "{'confirm': 'vault'}");
         sites.awaitRpo("vault");
         a.until("its journal", () -> keysOfVault(a).size() == 4);
