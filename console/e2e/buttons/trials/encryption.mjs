@@ -17,6 +17,7 @@ export async function encryption({ person, manager }) {
   await person.ok();
   await person.sees(person.text("keys.other"));
   await person.fill({ "keys.recoveryKey": recoveryKey });
+  await person.dialog().getByText(person.text("keys.other")).waitFor({ state: "detached" });
   await person.submit("KeyDialogs PUT /encryption/recovery-key");
 
   using server = await keyServer(manager.directory("kmip"));
@@ -28,9 +29,10 @@ export async function encryption({ person, manager }) {
     "keys.clientKey": server.pem("client.key"),
   });
   await person.submit("KeyDialogs PUT /encryption/key-server");
+  // The new button moves the others.
+  await person.button("keys.removeServer").waitFor();
   await person.action("rotate");
   await person.submit("KeyDialogs POST /encryption/rotate");
-  await person.sees(server.address);
   await person.picture("encryption");
   await person.action("unlock");
   await person.fill({ "keys.recoveryKey": recoveryKey });
@@ -44,14 +46,16 @@ export async function encryption({ person, manager }) {
   await person.press("vmActions POST /vms/{vm}/actions/encrypt", person.agree);
   await person.sees(person.text("encryption.originals", { names: "payroll-disk0-old" }));
   await person.picture("encrypted-vm");
-  assert.equal((await manager.get("/vms/payroll")).encryption, "full");
+  await manager.until("/vms/payroll", (vm) => vm.encryption === "full");
   await manager.delete("/volumes/payroll-disk0-old");
 
   await person.open("/vms");
   await person.button("newVm.button").click();
-  await person.dialog().locator("#displayName").fill("vault");
+  await person.fill({ "table.name": "sealed", "table.cpu": 1, "newVm.memory": 0.25, "newVm.disk": 0.5 });
+  await person.choose(person.field("volume.datastore"), "files");
   await person.tick("encryption.option", person.dialog());
   await person.tick("vmPage.startNow", person.dialog());
+  await person.picture("new-vm-encrypted");
   assert.equal((await (await person.submit("NewVm POST /vms")).json()).encryption, "full");
-  await manager.delete("/vms/vault?disks=true");
+  for (const vm of ["payroll", "sealed"]) await manager.delete(`/vms/${vm}?disks=true`);
 }

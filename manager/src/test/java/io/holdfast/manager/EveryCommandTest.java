@@ -150,7 +150,7 @@ class EveryCommandTest {
         GreenMail mail = new GreenMail(new ServerSetup(0, "127.0.0.1", "smtp").dynamicPort());
         mail.start();
         try (RealDirectory directory = new RealDirectory(folder.resolve("ldap"));
-                PlayedKeyServer kmip = new PlayedKeyServer(Files.createDirectory(folder.resolve("kmip")));
+                PlayedKeyServer kmip = new PlayedKeyServer(folder);
                 OpenIdProvider provider = new OpenIdProvider()) {
             typeInEveryForm(
                     "daily",

@@ -32,9 +32,13 @@ final class VmEncryption implements Callable<Integer> {
         String path = ApiClient.path("vms", name);
         Api.Vm begun = Json.parse(session.api().post(path + "/actions/encrypt", null), Api.Vm::new);
         int code = begun.taskId().isEmpty()
-                ? session.done(begun.toString(), "vm.encrypted", name)
+                ? session.show(begun.toString(), Api.Vm::new, _ -> {})
                 : TaskCommands.follow(session, begun.taskId(), null);
-        printOriginals(session, session.api().read(path, Api.Vm::new));
+        Api.Vm vm = session.api().read(path, Api.Vm::new);
+        if (vm.encryption().equals("full")) {
+            session.forPeople().line(session.words().of("vm.encrypted", name));
+        }
+        printOriginals(session, vm);
         return code;
     }
 
