@@ -15,7 +15,8 @@ import { managerAt } from "./buttons/manager.mjs";
 
 const only = process.env.HOLDFAST_TRIALS?.split(",");
 const files = await Promise.all(readdirSync(trialFolder).map((name) => import(join(trialFolder, name))));
-const trials = files.flatMap(Object.values).filter(({ name }) => only?.includes(name) ?? true);
+// A trial that is marked `apart` has a story of its own.
+const trials = files.flatMap(Object.values).filter(({ name, apart }) => only?.includes(name) ?? !apart);
 assert.equal(trials.length, only?.length ?? trials.length, "HOLDFAST_TRIALS names a trial that does not exist");
 // A trial that is marked `last` disturbs the others.
 trials.sort((one, other) => Number(one.last ?? false) - Number(other.last ?? false));

@@ -18,6 +18,11 @@ export const elsewhere = {
   ...Object.fromEntries(
     namedIn(join(import.meta.dirname, "../sites.mjs")).map((call) => [call, "needs two sites: SiteButtonsTest"]),
   ),
+  ...Object.fromEntries(
+    namedIn(join(trialFolder, "encryption.mjs"))
+      .filter((call) => call.includes("/encrypt"))
+      .map((call) => [call, "needs a key server: EncryptionButtonsTest"]),
+  ),
   "SwitchOverButton POST /management/switch-over": "needs a pair: PairConsoleTest",
   "IsolationDialog POST /hosts/{host}/confirm-isolation": "needs a dead host: hostActions.test.tsx",
   "Unverified POST /vms/{vm}/actions/accept": "needs a restored manager: Unverified.test.tsx",

@@ -58,7 +58,7 @@ export function EncryptionPage() {
               {keys.state === "off" && !keys.lockedKeys ? null : button("unlock", keys.state === "locked")}
               {keys.state === "ready" ? button("rotate") : null}
               {keys.state === "ready" ? button("replace") : null}
-              {keys.state === "off" ? null : button("setServer")}
+              {keys.recoveryKeyId ? button("setServer") : null}
               {keys.keyServer ? button("removeServer") : null}
             </div>
           </Allowed>

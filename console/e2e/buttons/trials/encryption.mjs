@@ -1,16 +1,24 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { bootable } from "../manager.mjs";
 import { keyServer } from "../servers.mjs";
 
-export async function encryption({ person, manager }) {
+export async function encryption(desk) {
+  await keys(desk);
+  await vms(desk);
+}
+encryption.apart = true;
+
+async function downloaded(person, press) {
+  const [file] = await Promise.all([person.page.waitForEvent("download"), press()]);
+  return readFileSync(await file.path());
+}
+
+async function keys({ person, manager }) {
   await person.open("/encryption");
   await person.action("create");
   await person.press("KeyDialogs POST /encryption/recovery-key", person.ok);
-  const [file] = await Promise.all([
-    person.page.waitForEvent("download"),
-    person.button("volumeAction.download").click(),
-  ]);
-  const recoveryKey = readFileSync(await file.path(), "utf8");
+  const recoveryKey = String(await downloaded(person, () => person.button("volumeAction.download").click()));
   await person.picture("recovery-key");
   await person.button("keys.saved").click();
   await person.fill({ "keys.recoveryKey": "something else" });
@@ -40,6 +48,16 @@ export async function encryption({ person, manager }) {
   await person.action("removeServer");
   await person.submit("KeyDialogs DELETE /encryption/key-server");
 
+  await person.button("keys.removeServer").waitFor({ state: "detached" });
+  await person.action("replace");
+  const next = await (await person.press("KeyDialogs POST /encryption/recovery-key", person.ok)).json();
+  await person.button("keys.saved").click();
+  await person.fill({ "keys.recoveryKey": next.recoveryKey.toLowerCase() });
+  await person.submit("KeyDialogs PUT /encryption/recovery-key");
+  await person.sees(next.id);
+}
+
+async function vms({ person, manager }) {
   await manager.addVm("payroll");
   await person.open("/vms/payroll");
   await person.action("encrypt");
@@ -57,5 +75,23 @@ export async function encryption({ person, manager }) {
   await person.tick("vmPage.startNow", person.dialog());
   await person.picture("new-vm-encrypted");
   assert.equal((await (await person.submit("NewVm POST /vms")).json()).encryption, "full");
-  for (const vm of ["payroll", "sealed"]) await manager.delete(`/vms/${vm}?disks=true`);
+
+  await manager.addVm("model");
+  await person.open("/vms/model");
+  await person.action("clone");
+  await person.tick("encryption.option", person.dialog());
+  assert.equal((await (await person.submit("CloneVm POST /vms")).json()).encryption, "full");
+
+  await person.open("/vms/import");
+  const disk = bootable(Buffer.alloc(1 << 20));
+  await person.page.setInputFiles('input[type="file"]', { name: "ledger.raw", mimeType: "", buffer: disk });
+  await person.tick("encryption.option");
+  await person.page.getByText(person.text("imports.driversHint")).waitFor({ state: "detached" });
+  await person.press("takeVm POST /vms", person.button("imports.title"));
+  assert.equal((await manager.get("/vms/ledger")).encryption, "full");
+
+  await person.open("/vms/ledger");
+  await person.action("export");
+  await person.tick("encryption.decrypt");
+  assert.ok((await downloaded(person, person.ok)).includes("ledger.mf"));
 }

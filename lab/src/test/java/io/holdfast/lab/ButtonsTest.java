@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.output.Terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,15 @@ final class ButtonsTest {
             host.run("sh", "-ec", LabHost.OPEN_VSWITCH + ENDLESS_CONVERTER);
         }
 
+        press(lab, Map.of());
+    }
+
+    /** @param settings of {@code buttons.mjs} */
+    static void press(Lab lab, Map<String, String> settings) throws Exception {
         Path shots = Files.createDirectories(Programs.here().home().resolve("lab/target/console-shots"));
-        try (ConsoleScript trials = new ConsoleScript(lab, "buttons", Map.of("HOLDFAST_SHOTS", shots.toString()))) {
+        Map<String, String> environment = new HashMap<>(settings);
+        environment.put("HOLDFAST_SHOTS", shots.toString());
+        try (ConsoleScript trials = new ConsoleScript(lab, "buttons", environment)) {
             String said = trials.lines().peek(System.out::println).collect(Collectors.joining("\n"));
             // The summary of a whole run shows only a failure's first lines.
             String failures = said.replaceAll("(?m)^OK .*\\n", "");
