@@ -200,7 +200,12 @@ class EncryptedGuestTest {
                 Command.newBuilder()
                         .setSnapshotRun(
                                 SnapshotRun.newBuilder().setVmId(VM).setRun(2).setWork(snapshot())));
-        awaitWrites(MOVED);
+        int kept = count(MOVED);
+        await("the guest writes").atMost(SOON).until(() -> {
+            // The guest never flushes, so the table of its new cluster would stay in QEMU.
+            one.host().run("virsh", "qemu-monitor-command", VM, "--hmp", "qemu-io -d scsi0-0-0-0 flush");
+            return count(MOVED) > kept;
+        });
     }
 
     @Test
