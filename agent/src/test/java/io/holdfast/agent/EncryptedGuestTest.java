@@ -124,7 +124,12 @@ class EncryptedGuestTest {
         awaitWrites(FIRST);
         String log = "/var/log/libvirt/qemu/vm1-" + VM + ".log";
         assertThat(one.host().run("cat", log)).contains("key-secret").doesNotContain(VolumeKeys.passphrase(KEY));
-        assertThat(one.host()
+        noFileHoldsTheKey(one);
+    }
+
+    /** Neither plain, nor wrapped by libvirt's master key, which lies on the disk. */
+    private static void noFileHoldsTheKey(MigrationSide side) throws Exception {
+        assertThat(side.host()
                         .run(
                                 "grep",
                                 "-rl",
@@ -135,7 +140,7 @@ class EncryptedGuestTest {
                                 "/var/log/libvirt/qemu",
                                 "/var/lib/libvirt/qemu",
                                 "/etc/libvirt",
-                                directory + "/a1"))
+                                directory + "/a" + side.number()))
                 .isEmpty();
     }
 
@@ -215,7 +220,7 @@ class EncryptedGuestTest {
                 two,
                 Command.newBuilder()
                         .setPrepareIncoming(PrepareIncoming.newBuilder()
-                                .setVm(vm(two, 3, MOVED))
+                                .setVm(vm(two, 3, MOVED).setVmName("renamed"))
                                 .setSourceHostId(one.id())));
         done(
                 one,
@@ -234,6 +239,7 @@ class EncryptedGuestTest {
         awaitWrites(MOVED);
         awaitNoWorkingCopy(one);
         kill(two, 3);
+        noFileHoldsTheKey(two);
         int last = count(MOVED);
         done(
                 two,

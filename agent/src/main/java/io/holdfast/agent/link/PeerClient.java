@@ -156,7 +156,8 @@ public final class PeerClient implements ChangeTracking.Peers {
                     accepted.getEmulator(),
                     accepted.getBridgesMap(),
                     accepted.getDatastoresList(),
-                    accepted.getHugePages());
+                    accepted.getHugePages(),
+                    accepted.getVmName());
             return way;
         } catch (ExecutionException e) {
             way.close();

@@ -124,6 +124,7 @@ public final class PeerServer extends AgentPeerGrpc.AgentPeerImplBase {
                 .setEmulator(here.emulator())
                 .addAllDatastores(target.datastores(vmId))
                 .setHugePages(target.hasHugePages(vmId))
+                .setVmName(target.vmName(vmId))
                 .setMemoryLine(true)
                 .setStreamLines(true)
                 .build();

@@ -378,10 +378,6 @@ public final class VolumeGroup {
     }
 
     /** How much of an opened device its QCOW2 takes. What lies beyond is left from other volumes. */
-    public static long imageBytes(Path device) throws IOException {
-        return imageBytes(device, "");
-    }
-
     public static long imageBytes(Path device, String volume) throws IOException {
         return look("check", device, KeyIds.of(volume)).get("image-end-offset").getAsLong();
     }

@@ -272,7 +272,11 @@ public final class MigrationSource {
                     new CopyWatch(parts.hypervisor(), localRun.uuid(), migrate.getLongestPauseMillis()).start()) {
                 mine.watch = watch;
                 LOG.info("VM {} run {} leaves in {} stream(s)", localRun.vmId(), localRun.run(), tunnel.streams());
-                String name = DomainNames.domain(localRun.name(), localRun.uuid());
+                // The target keeps QEMU's log of an encrypted VM in memory, under the name that it knows.
+                String vmName = definition.contains("<encryption ")
+                        ? tunnel.destination().vmName()
+                        : localRun.name();
+                String name = DomainNames.domain(vmName, localRun.uuid());
                 parts.hypervisor()
                         .migrate(
                                 localRun.uuid(),

@@ -227,6 +227,11 @@ public final class MigrationTarget implements Runnable {
         return parts.localRuns().find(vmId).map(LocalRun::datastores).orElse(Set.of());
     }
 
+    /** Empty: the VM has no run here. */
+    public String vmName(String vmId) {
+        return parts.localRuns().find(vmId).map(LocalRun::name).orElse("");
+    }
+
     /** Huge pages wait for the VM's run here. */
     public boolean hasHugePages(String vmId) {
         return parts.hugePages().heldFor(vmId);

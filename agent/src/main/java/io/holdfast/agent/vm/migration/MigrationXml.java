@@ -38,7 +38,8 @@ public final class MigrationXml {
             String emulator,
             Map<String, String> bridges,
             List<String> datastores,
-            boolean hugePages) {
+            boolean hugePages,
+            String vmName) {
         public Destination {
             datastores = List.copyOf(datastores);
             bridges = Map.copyOf(bridges);
