@@ -169,7 +169,7 @@ final class VmTrials {
     }
 
     private static void diskExports(Trials trials) {
-        String open = "vm-backup export open web --client nightly --certificates $here/tls";
+        String open = "vm-backup export open web --decrypt --client nightly --certificates $here/tls";
         trials.type(open, "nbds://", "/disk0?tls-certificates=$here/tls");
         trials.then(typist -> assertThat(typist.folder.resolve("tls/client-key.pem"))
                 .content()
@@ -321,19 +321,22 @@ final class VmTrials {
 
     private static void encryptedVms(Trials trials) {
         trials.type("vm create payroll --memory 64MiB --disk shared:16MiB", "payroll");
+        trials.type("vm clone payroll payroll2 --encrypted", "payroll2");
         trials.type("vm encrypt payroll", "volume delete payroll-disk0-old");
         trials.type("volume delete payroll-disk0-old", "payroll");
         trials.type("vm create vault --memory 64MiB --disk shared:16MiB --encrypted", "vault");
         trials.type("import $here/debian.iso --name sealed --memory 64MiB --datastore shared --encrypted", "sealed");
         trials.type("vm export sealed $here/sealed.ova", "--decrypt").exits(4);
         trials.type("vm export sealed $here/sealed.ova --decrypt", "sealed.ova");
-        for (String vm : List.of("payroll", "vault", "sealed")) {
+        for (String vm : List.of("payroll", "payroll2", "vault", "sealed")) {
             trials.await("/vms/" + vm, "/encryption", "full");
             trials.type("vm delete " + vm + " --disks", vm).untilTaken();
         }
-        trials.type("volume create secrets 1MiB --datastore shared --encrypted", "secrets");
-        trials.await("/volumes/secrets", "/encrypted", "true");
-        trials.type("volume delete secrets", "secrets");
+        for (String how : List.of("create secrets 1MiB", "copy cloud secrets", "upload secrets $here/debian.iso")) {
+            trials.type("volume " + how + " --datastore shared --encrypted", "secrets");
+            trials.await("/volumes/secrets", "/encrypted", "true");
+            trials.type("volume delete secrets", "secrets");
+        }
     }
 
     private static void folders(Trials trials) {
