@@ -18,6 +18,7 @@ import io.holdfast.agent.libvirt.LibVirtConnection;
 import io.holdfast.agent.libvirt.LibVirtTuning;
 import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.link.CommandDesk.Work;
+import io.holdfast.agent.link.DeviceLook;
 import io.holdfast.agent.link.HardwareLook;
 import io.holdfast.agent.link.ManagerChannels;
 import io.holdfast.agent.link.ManagerLink;
@@ -32,6 +33,7 @@ import io.holdfast.agent.link.StateDisk;
 import io.holdfast.agent.link.SupportReport;
 import io.holdfast.agent.link.VmCopies;
 import io.holdfast.agent.network.Switches;
+import io.holdfast.agent.passthrough.Device;
 import io.holdfast.agent.qualify.Measurements;
 import io.holdfast.agent.replication.Replication;
 import io.holdfast.agent.state.BootRecord;
@@ -166,6 +168,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final DatastoreSpace space;
     private final StateDisk stateDisk;
     private final HardwareLook hardware;
+    private final DeviceLook passthrough =
+            new DeviceLook(Device.SYSFS, localRuns, LibC::bootNanos, Workers.bounded("devices", 1));
     private final ArbiterKeeper arbiter;
     private final LeaderWord leaderWord;
     private final CommandDesk desk;
@@ -556,6 +560,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         hardware.addTo(report);
         ReportContent.addLeases(report, leases, space, slots);
         ReportContent.addVms(report, localRuns, leases, journal, heartbeats, ioErrors, thinDisks);
+        passthrough.addTo(report);
         source.addProgress(report);
         tracking.addTo(report);
         vms.addGuestViews(report);

@@ -42,6 +42,7 @@ final class Greeting {
                             .setKnowsReplication(true)
                             .setKnowsSharedDisks(true)
                             .setKnowsEncryption(true)
+                            .setKnowsPassthrough(true)
                             .setKnowsGuestDevices(true))
                     .build();
         } catch (IOException e) {

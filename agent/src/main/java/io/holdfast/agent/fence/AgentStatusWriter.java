@@ -86,7 +86,7 @@ public final class AgentStatusWriter {
                         .addAllDatastores(run.datastores())
                         .setProcess(ProcessId.newBuilder().setPid(run.pid()).setStartTicks(run.startTicks()))
                         .setParkable(run.parkable() && leases.grants().leaderWakes())
-                        .setMember(run.member())
+                        .setMember(run.neverFrozen())
                         .addAllWake(waking.askedFor(run))
                         .setOwnershipIndex(journal.find(run.vmId(), run.run())
                                 .map(RunJournal.Entry::ownershipIndex)

@@ -55,7 +55,7 @@ final class SiteFreeze {
     }
 
     /**
-     * Gives the runs that must be killed: they can't be frozen, have no process yet, or have a shared disk.
+     * Gives the runs that must be killed: they can't be frozen, have no process yet, or have a shared disk or a device.
      *
      * @param parked those share the freezer, and only a wake thaws them
      */

@@ -11,6 +11,7 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.Grant;
+import io.holdfast.protocol.agent.HostDevices;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VmCopy;
@@ -64,6 +65,8 @@ public final class ManagerLink implements Runnable {
     private CpuAbilities toldCpu = CpuAbilities.getDefaultInstance();
     /** Of the present stream. Null: its manager wants each list whole. */
     private @Nullable RepeatedVms toldVms;
+    /** Of the present stream. Null: none yet. */
+    private @Nullable HostDevices toldDevices;
 
     private boolean closing;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -138,6 +141,12 @@ public final class ManagerLink implements Runnable {
 
     private Report lean(Report whole) {
         Report report = withoutRepeatedCpu(whole);
+        if (whole.hasDevices()) {
+            report = whole.getDevices().equals(toldDevices)
+                    ? report.toBuilder().clearDevices().build()
+                    : report;
+            toldDevices = whole.getDevices();
+        }
         return toldVms == null ? report : toldVms.leaveOut(report);
     }
 
@@ -213,6 +222,7 @@ public final class ManagerLink implements Runnable {
     }
 
     private synchronized void welcomeReceived(Welcome welcome) {
+        toldDevices = null;
         toldVms = welcome.getRemembersVms() ? new RepeatedVms() : null;
         welcomed = true;
         pauseMillis = FIRST_PAUSE_MILLIS;

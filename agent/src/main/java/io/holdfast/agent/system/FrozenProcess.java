@@ -86,10 +86,17 @@ public record FrozenProcess(int pid, long startTicks) {
         }
     }
 
-    /** The block devices that the process has open, as their folders in /sys. */
+    /**
+     * The block devices that the process has open, as their folders in /sys.
+     *
+     * @throws IOException also when it drives a PCI or USB device, which no freezer stops
+     */
     public List<Path> devices() throws IOException {
         List<Path> devices = new ArrayList<>();
         for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+            if (open.getValue().startsWith("/dev/vfio/") || open.getValue().startsWith("/dev/bus/usb/")) {
+                throw new IOException("its device " + open.getValue() + " works on while it is frozen");
+            }
             // Nothing else is looked at: a file on a server that is away would hang this thread.
             if (open.getValue().startsWith("/dev/")) {
                 Map<String, Object> node = Files.readAttributes(proc("fd/" + open.getKey()), "unix:mode,rdev");

@@ -9,6 +9,7 @@ import java.util.Optional;
  * @param startTicks start time in clock ticks since boot: with the pid it names the process for ever in this boot
  * @param incoming it was started to take over a guest from another host
  * @param member it was started with a shared disk
+ * @param devices the addresses of the host's devices that it was started with
  * @param placement empty for a QEMU that wasn't started by a Holdfast agent
  */
 public record QemuProcess(
@@ -18,12 +19,16 @@ public record QemuProcess(
         String name,
         boolean incoming,
         boolean member,
+        List<String> devices,
         Optional<Placement> placement) {
     /** Key of the firmware configuration entry in which a placement travels on QEMU's command line. */
     public static final String PLACEMENT_ENTRY = "opt/io.holdfast/placement";
 
     /** Of the entry that only a member has. */
     public static final String MEMBER_ENTRY = "opt/io.holdfast/shares-disks";
+
+    /** Of the entry that lists its devices, with blanks between them. */
+    public static final String DEVICES_ENTRY = "opt/io.holdfast/devices";
 
     /** What the process runs, readable without libvirt and without any file of the agent. */
     public record Placement(String hostId, String vmId, long run, List<String> datastores) {

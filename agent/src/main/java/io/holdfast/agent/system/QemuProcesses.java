@@ -63,7 +63,10 @@ public final class QemuProcesses {
                     guestName(arguments),
                     arguments.contains("-incoming"),
                     arguments.contains("name=" + QemuProcess.MEMBER_ENTRY + ",string=yes"),
-                    placement(arguments)));
+                    entry(arguments, QemuProcess.DEVICES_ENTRY)
+                            .map(all -> List.of(all.split(" ")))
+                            .orElse(List.of()),
+                    entry(arguments, QemuProcess.PLACEMENT_ENTRY).flatMap(Placement::parse)));
         } catch (IOException ended) {
             return Optional.empty();
         }
@@ -80,12 +83,12 @@ public final class QemuProcesses {
         return value;
     }
 
-    private static Optional<Placement> placement(List<String> arguments) {
-        String start = "name=" + QemuProcess.PLACEMENT_ENTRY + ",string=";
+    private static Optional<String> entry(List<String> arguments, String key) {
+        String start = "name=" + key + ",string=";
         return arguments.stream()
                 .filter(argument -> argument.startsWith(start))
                 .findFirst()
-                .flatMap(argument -> Placement.parse(argument.substring(start.length())));
+                .map(argument -> argument.substring(start.length()));
     }
 
     /** Start time of a process that hasn't ended; empty when it's gone, or a zombie with no thread left. */

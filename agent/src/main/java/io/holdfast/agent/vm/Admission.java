@@ -4,6 +4,9 @@ import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.StrangerWatch;
+import io.holdfast.agent.passthrough.Device;
+import io.holdfast.agent.passthrough.DeviceChoice;
+import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.DrillDisks;
@@ -73,7 +76,8 @@ public final class Admission {
         if (Sharing.member(start) && (phase != RunJournal.Phase.STARTING || start.hasMemory())) {
             throw new IllegalArgumentException("a VM with a shared disk must boot; it can't go on from its memory");
         }
-        String xml = DomainXml.of(start, environment);
+        List<GivenDevice> given = start.getDevicesCount() == 0 ? List.of() : takeDevices(start, phase);
+        String xml = DomainXml.of(start, environment, false, given);
         try {
             StorageLogin.tell(
                     parts.hypervisor(),
@@ -117,12 +121,37 @@ public final class Admission {
         }
         if (start.getHardware().getTuning().getHugePages()
                 && parts.hugePages().take(start.getVmId(), start.getMemoryBytes(), () -> awaited(localRun))) {
-            xml = DomainXml.of(start, environment, true);
+            xml = DomainXml.of(start, environment, true, given);
         }
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
         checkSiteLease(start);
         checkNotEndedElsewhere(localRun);
         return xml;
+    }
+
+    /** They are the run's until it leaves the local runs, also when it fails to start. */
+    private List<GivenDevice> takeDevices(StartVm start, RunJournal.Phase phase) throws Refusal {
+        if (phase != RunJournal.Phase.STARTING || start.hasMemory()) {
+            throw new IllegalArgumentException(
+                    "a VM with a device of its host must boot; it can't go on from its memory");
+        }
+        if (start.getDisksList().stream().anyMatch(DrillDisks::is)) {
+            throw new IllegalArgumentException("a drill copy is isolated, so it gets no device of its host");
+        }
+        try {
+            List<Device> present = Device.all(Device.SYSFS);
+            synchronized (parts.localRuns()) {
+                List<GivenDevice> given = new DeviceChoice(
+                                present, parts.localRuns().deviceHolders().keySet())
+                        .choose(start.getDevicesList());
+                parts.localRuns().change(start.getVmId(), start.getRun(), r -> r.holding(GivenDevice.addresses(given)));
+                return given;
+            }
+        } catch (DeviceChoice.NoDevice e) {
+            throw new Refusal("no-device", String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new Refusal("no-device", "the host's devices can't be read: " + e);
+        }
     }
 
     private void prepareKeys(StartVm start, LocalRun localRun) throws Refusal, Hypervisor.Failure, IOException {

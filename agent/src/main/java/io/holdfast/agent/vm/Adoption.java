@@ -89,7 +89,8 @@ public final class Adoption {
                 0,
                 false,
                 transfer(known),
-                process.member());
+                process.member(),
+                process.devices());
         // The command line names the datastores of the start. Disks may have moved or gone since.
         localRun = localRun.guardedOnlyOn(journal.find(placement.vmId(), placement.run())
                 .map(entry -> Set.copyOf(entry.datastores()))

@@ -165,6 +165,10 @@ public final class DiskTurns {
         if (pauses && runs.apply(vmId).filter(LocalRun::member).isPresent()) {
             return Results.refused(command.getOperationId(), "impossible-here", LocalRun.NEVER_PAUSED);
         }
+        if (command.hasSaveMemory()
+                && runs.apply(vmId).filter(run -> !run.devices().isEmpty()).isPresent()) {
+            return Results.refused(command.getOperationId(), "impossible-here", LocalRun.TIED_TO_DEVICE);
+        }
         try (Turn _ = take(vmId)) {
             return action.apply(command);
         } catch (IOException e) {

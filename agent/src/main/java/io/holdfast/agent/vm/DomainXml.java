@@ -3,6 +3,7 @@ package io.holdfast.agent.vm;
 import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.PrivateFiles;
 import io.holdfast.agent.storage.Sharing;
@@ -80,15 +81,15 @@ public final class DomainXml {
 
     /** Throws IllegalArgumentException naming what the start asks for that this host doesn't have. */
     public static String of(StartVm start, Environment environment) {
-        return of(start, environment, false);
+        return of(start, environment, false, List.of());
     }
 
     /** @param hugePages the host has taken them for this run */
-    static String of(StartVm start, Environment environment, boolean hugePages) {
+    static String of(StartVm start, Environment environment, boolean hugePages, List<GivenDevice> given) {
         Placement placement = new Placement(
                 environment.hostId(), start.getVmId(), start.getRun(), List.copyOf(Admission.leasedDatastores(start)));
         String name = DomainNames.domain(start.getVmName(), uuid(start.getVmId()));
-        LayoutXml layout = new LayoutXml(start);
+        LayoutXml layout = new LayoutXml(start, given);
         Shape shape = new Shape(start, environment.kvm());
         IoXml io = IoXml.atStart(start);
         Hardware hardware = start.getHardware();
@@ -99,6 +100,10 @@ public final class DomainXml {
                 .withIf(hardware.getTuning().getHugePages(), LiveShape.WISH, "yes");
         Xml entry = element("entry").with("name", QemuProcess.PLACEMENT_ENTRY).text(placement.text());
         Xml member = element("entry").with("name", QemuProcess.MEMBER_ENTRY).text("yes");
+        Xml held = element("entry")
+                .with("name", QemuProcess.DEVICES_ENTRY)
+                .text(String.join(" ", GivenDevice.addresses(given)))
+                .onlyIf(!given.isEmpty());
         Xml machine = element("type")
                 .with("arch", "x86_64")
                 .with("machine", layout.machine())
@@ -109,7 +114,7 @@ public final class DomainXml {
                 .add(element("uuid").text(uuid(start.getVmId())))
                 .add(element("metadata").add(placed))
                 .add(shape.memory(hugePages), shape.cores())
-                .add(element("sysinfo").with("type", "fwcfg").add(entry, member.onlyIf(Sharing.member(start))))
+                .add(element("sysinfo").with("type", "fwcfg").add(entry, member.onlyIf(Sharing.member(start)), held))
                 .add(element("os").add(machine, HardwareXml.boot(start, environment.datastores()), boot(start)))
                 .add(features(hardware, environment.kvm()))
                 .add(HardwareXml.cpu(hardware, shape, environment.kvm()))
@@ -133,7 +138,7 @@ public final class DomainXml {
                 .add(element("emulator").text(environment.emulator()))
                 .add(layout.controllers(io), disks(start, layout, io, environment))
                 .add(Xml.each(start.getNicsList(), nic -> layout.placed(nic, nic(nic, wanted, io, environment))))
-                .add(serial)
+                .add(layout.passedThrough(), serial)
                 .add(element("graphics")
                         .with("type", "vnc")
                         .add(element("listen").with("type", "socket")))

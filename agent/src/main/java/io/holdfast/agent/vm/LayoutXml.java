@@ -2,6 +2,7 @@ package io.holdfast.agent.vm;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Disk;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What stays the same from one run to the next: the machine's version, the controllers, and the address and boot
@@ -23,15 +25,22 @@ public final class LayoutXml {
     /** For devices that a Q35 gets while it runs. */
     private static final int FEWEST_PORTS = 8;
 
+    private static final int FIRST_PC_SLOT = 3;
+    private static final int LAST_PC_SLOT = 31;
+    /** With QEMU's four, libvirt would put further devices behind a slow hub. */
+    private static final int USB_PORTS = 15;
+
     private static final String DRIVE = "drive/";
 
     private final StartVm start;
+    private final List<GivenDevice> given;
     private final DiskBus diskBus;
     private final PciBus pci;
     private final Map<String, Slot> slots;
     private final List<String> bootOrder = new ArrayList<>();
 
-    LayoutXml(StartVm start) {
+    LayoutXml(StartVm start, List<GivenDevice> given) {
+        this.given = given;
         this.start = start;
         diskBus = start.getHardware().getDevices().getDiskBus();
         pci = switch (start.getHardware().getMachine()) {
@@ -89,7 +98,7 @@ public final class LayoutXml {
     }
 
     private Xml ofPc() {
-        Xml xml = Xml.all(usb("none"));
+        Xml xml = Xml.all(hasUsbDevice() ? xhci().add(spare(pciDevices().size(), 0)) : usb("none"));
         int bridges = slots.values().stream()
                 .filter(slot -> !slot.getDevice().startsWith("bridge"))
                 .mapToInt(slot -> pci.bus(slot.getPci()))
@@ -106,13 +115,62 @@ public final class LayoutXml {
 
     /** Root ports stay when they are empty, since the guest counts its buses by them. */
     private Xml ofQ35() {
-        Xml xml = Xml.all(placed("usb", usb("qemu-xhci")), controller("pci", 0).with("model", "pcie-root"));
-        int ports = slots.values().stream().mapToInt(Slot::getPci).reduce(FEWEST_PORTS, Math::max);
+        Xml xml = Xml.all(placed("usb", xhci()), controller("pci", 0).with("model", "pcie-root"));
+        int ports = ports();
         for (int index = 1; index <= ports; index++) {
             xml = xml.add(controller("pci", index).with("model", "pcie-root-port"));
         }
         Xml bridge = controller("pci", ports + 1).with("model", "pcie-to-pci-bridge");
         return xml.add(placed("bridge1", bridge).onlyIf(slots.containsKey("bridge1")));
+    }
+
+    private int ports() {
+        return slots.values().stream().mapToInt(Slot::getPci).reduce(FEWEST_PORTS, Math::max);
+    }
+
+    /** The host's devices. Their places in the guest depend on their order, and not on what the host has chosen. */
+    Xml passedThrough() {
+        Xml xml = Xml.NOTHING;
+        for (GivenDevice device : given) {
+            int number = pciDevices().indexOf(device);
+            if (number >= 0 && pci == PciBus.Q35) {
+                xml = xml.add(controller("pci", sparePort(number))
+                        .with("model", "pcie-root-port")
+                        .add(element("target").with("hotplug", "off")));
+            }
+            xml = xml.add(device.xml(function -> spare(number, function)));
+        }
+        return xml;
+    }
+
+    /** An address that no stored slot has: on a further root port, or from the end of a PC's first bus. */
+    private Xml spare(int number, int function) {
+        if (pci == PciBus.Q35) {
+            return pci.address(sparePort(number), 0, function);
+        }
+        int slot = IntStream.iterate(LAST_PC_SLOT, each -> each >= FIRST_PC_SLOT, each -> each - 1)
+                .filter(each -> slots.values().stream().noneMatch(stored -> stored.getPci() == each))
+                .skip(number)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the VM has no PCI slot left for a device of its host; make it a q35 machine"));
+        return pci.address(0, slot, function);
+    }
+
+    private int sparePort(int number) {
+        return ports() + (slots.containsKey("bridge1") ? 2 : 1) + number;
+    }
+
+    private List<GivenDevice> pciDevices() {
+        return given.stream().filter(each -> !each.device().usb()).toList();
+    }
+
+    private boolean hasUsbDevice() {
+        return pciDevices().size() < given.size();
+    }
+
+    private Xml xhci() {
+        return usb("qemu-xhci").withIf(hasUsbDevice(), "ports", USB_PORTS);
     }
 
     private static Xml controller(String type, int index) {

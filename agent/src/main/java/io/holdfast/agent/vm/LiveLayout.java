@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.xml.Dom;
@@ -34,6 +35,9 @@ public final class LiveLayout {
         pci = machine.contains("q35") ? PciBus.Q35 : PciBus.PC;
         for (Element controller : Dom.elements(domain, "controller")) {
             int index = Integer.parseInt(controller.getAttribute("index"));
+            if (attribute(controller, "target", "hotplug").equals("off")) {
+                continue; // The port of a device of the host.
+            }
             if (controller.getAttribute("model").equals("pcie-root-port")) {
                 int slot = address(controller, "slot") - FIRST_PORT_SLOT;
                 buses.put(index, slot * FUNCTIONS + address(controller, "function") + 1);
@@ -47,7 +51,9 @@ public final class LiveLayout {
     Layout read(Collection<Datastore> datastores) {
         Layout.Builder result = Layout.newBuilder().setMachineVersion(machine.replaceFirst("^pc-(q35|i440fx)-", ""));
         for (Element card : Dom.elements(domain, "interface")) {
-            result.addSlots(slot(attribute(card, "mac", "address"), card));
+            if (!GivenDevice.is(card)) {
+                result.addSlots(slot(attribute(card, "mac", "address"), card));
+            }
         }
         for (Element controller : Dom.elements(domain, "controller")) {
             if (!name(controller).isEmpty() && number(controller) > 0) {
@@ -76,7 +82,7 @@ public final class LiveLayout {
      * @throws IllegalArgumentException it lies behind a bridge that the guest does not have, or all ports are taken
      */
     public Xml freeAddress(int slot) {
-        List<Integer> taken = List.of("interface", "controller", "disk", "memballoon").stream()
+        List<Integer> taken = List.of("interface", "controller", "disk", "memballoon", "hostdev").stream()
                 .flatMap(kind -> Dom.elements(domain, kind).stream())
                 .map(this::number)
                 .toList();
@@ -100,18 +106,18 @@ public final class LiveLayout {
 
     /** 0: it is no PCI device, or is built in. */
     private int number(Element device) {
-        if (!attribute(device, "address", "type").equals("pci")) {
+        if (!guestAddress(device, "type").equals("pci")) {
             return 0;
         }
         int bus = address(device, "bus");
         return pci == PciBus.PC ? PciBus.ofPc(bus, address(device, "slot")) : buses.getOrDefault(bus, 0);
     }
 
-    private static String name(Element controller) {
+    private String name(Element controller) {
         String index = controller.getAttribute("index");
         return switch (controller.getAttribute("type")) {
             case "scsi" -> index.equals("0") ? "scsi" : "";
-            case "usb" -> "usb";
+            case "usb" -> pci == PciBus.Q35 ? "usb" : "";
             case "virtio-serial" -> "serial";
             case "sata" -> "sata" + index;
             default ->
@@ -146,7 +152,16 @@ public final class LiveLayout {
     }
 
     private static int address(Element device, String part) {
-        return Integer.decode(attribute(device, "address", part));
+        return Integer.decode(guestAddress(device, part));
+    }
+
+    /** A device of the host has another address in its source. */
+    private static String guestAddress(Element device, String part) {
+        return Dom.elements(device, "address").stream()
+                .filter(address -> address.getParentNode().isSameNode(device))
+                .map(address -> address.getAttribute(part))
+                .findFirst()
+                .orElse("");
     }
 
     private static String attribute(Element parent, String child, String name) {

@@ -5,6 +5,7 @@ import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.protocol.agent.EndCause;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param unknownOutcome the start broke off: whether QEMU runs has still to be found out
  * @param transfer what live migration has to do with it
  * @param member its QEMU was started with a shared disk, so it must never stand still and go on later
+ * @param devices the addresses of the host's devices that are its own, from their choice until its end
  */
 public record LocalRun(
         String vmId,
@@ -33,9 +35,13 @@ public record LocalRun(
         long startCommandedNanos,
         boolean unknownOutcome,
         Transfer transfer,
-        boolean member) {
+        boolean member,
+        List<String> devices) {
     public static final String NEVER_PAUSED =
             "the VM was started with a shared disk, so its guest must not be paused; shut it down first";
+
+    public static final String TIED_TO_DEVICE =
+            "the VM was started with a device of its host, whose state can't be saved or moved; shut it down first";
 
     /** As reported. REAPED: the process has ended, the end is being written down. */
     public enum Phase {
@@ -88,7 +94,27 @@ public record LocalRun(
                 startCommandedNanos,
                 unknownOutcome,
                 transfer,
-                qemu.member());
+                qemu.member(),
+                qemu.devices());
+    }
+
+    public LocalRun holding(List<String> addresses) {
+        return new LocalRun(
+                vmId,
+                run,
+                name,
+                uuid,
+                datastores,
+                phase,
+                pid,
+                startTicks,
+                intended,
+                detail,
+                startCommandedNanos,
+                unknownOutcome,
+                transfer,
+                member,
+                addresses);
     }
 
     public LocalRun ending(EndCause cause, String why) {
@@ -134,12 +160,17 @@ public record LocalRun(
                 startCommandedNanos,
                 unknownOutcome,
                 transfer,
-                member);
+                member,
+                devices);
     }
 
-    /** A member would wake with writes from before its partners have evicted it. */
+    /** A member would wake with writes from before its partners have evicted it. A device would not stop at all. */
+    public boolean neverFrozen() {
+        return member || !devices.isEmpty();
+    }
+
     public boolean parkable() {
-        return hasGuest() && !member;
+        return hasGuest() && !neverFrozen();
     }
 
     /** Its process is a guest's QEMU that has run, and is to run on or to shut down in order. */
@@ -188,7 +219,8 @@ public record LocalRun(
                 newStartCommandedNanos,
                 newUnknownOutcome,
                 newTransfer,
-                member);
+                member,
+                devices);
     }
 
     /** A run that is just being prepared. */
@@ -207,6 +239,7 @@ public record LocalRun(
                 0,
                 false,
                 Transfer.NONE,
-                false);
+                false,
+                List.of());
     }
 }

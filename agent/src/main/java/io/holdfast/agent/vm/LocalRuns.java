@@ -4,6 +4,7 @@ import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.protocol.agent.Disk;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +88,17 @@ public final class LocalRuns {
 
     public Collection<LocalRun> all() {
         return List.copyOf(byVm.values());
+    }
+
+    /** By the address of each PCI or USB device that a run has. */
+    public Map<String, LocalRun> deviceHolders() {
+        Map<String, LocalRun> holders = new HashMap<>();
+        for (LocalRun run : byVm.values()) {
+            for (String address : run.devices()) {
+                holders.put(address, run);
+            }
+        }
+        return holders;
     }
 
     public boolean anyAliveOn(String datastoreId) {

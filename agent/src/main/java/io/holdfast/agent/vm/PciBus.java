@@ -20,13 +20,17 @@ enum PciBus {
 
     /** The XML of a slot's address on this controller. */
     Xml address(int bus, int pci) {
+        return address(bus, pci, 0);
+    }
+
+    Xml address(int bus, int pci, int function) {
         int slot = this == Q35 ? 0 : pci < SLOTS ? pci : 1 + (pci - SLOTS) % (SLOTS - 1);
         return element("address")
                 .with("type", "pci")
                 .with("domain", 0)
                 .with("bus", bus)
                 .with("slot", slot)
-                .with("function", 0);
+                .with("function", function);
     }
 
     /** The number of an address on a PC. */

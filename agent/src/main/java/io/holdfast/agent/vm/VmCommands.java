@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import io.holdfast.agent.lease.Leases;
+import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.state.RunJournal;
@@ -147,7 +148,7 @@ public final class VmCommands {
     /** A run that works on the VM's disks and has no guest. */
     public CommandResult workOnDisks(Command command) {
         // It gets no working copy of the firmware: that would be saved over what a revert has brought back.
-        StartVm.Builder vm = command.getWorkOnDisks().getVm().toBuilder();
+        StartVm.Builder vm = command.getWorkOnDisks().getVm().toBuilder().clearDevices();
         vm.getHardwareBuilder().setUefi(false).clearTuning();
         return start(command, vm.build(), null, (localRun, xml) -> {
             parts.changed().run();
@@ -162,6 +163,7 @@ public final class VmCommands {
         StartVm vm = command.getReceiveReplica().getVm().toBuilder()
                 .clearHardware()
                 .clearNics()
+                .clearDevices()
                 .clearLayout()
                 .clearBoot()
                 .build();
@@ -281,7 +283,7 @@ public final class VmCommands {
         return result;
     }
 
-    /** Libvirt may need a moment to notice that a killed domain of the same VM is gone. */
+    /** Libvirt may need a moment to notice that a killed domain of the same VM is gone, or to free its devices. */
     private void create(String xml, boolean paused) throws Hypervisor.Failure, InterruptedException {
         long deadline = System.nanoTime() + (ALREADY_THERE_MILLIS + parts.ends().lingeringMillis()) * 1_000_000;
         while (true) {
@@ -294,7 +296,9 @@ public final class VmCommands {
                     create(IoXml.withoutCardLimits(xml), paused);
                     return;
                 }
-                if (!e.alreadyThere() || System.nanoTime() > deadline) {
+                boolean lingers = e.alreadyThere()
+                        || (!e.outcomeUnknown() && GivenDevice.notReleased(String.valueOf(e.getMessage())));
+                if (!lingers || System.nanoTime() > deadline) {
                     throw e;
                 }
                 Thread.sleep(RETRY_MILLIS);

@@ -9,6 +9,7 @@ import io.holdfast.protocol.agent.Iscsi;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.Welcome;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,8 @@ class LostRunsTest {
                 0,
                 false,
                 LocalRun.Transfer.NONE,
-                member);
+                member,
+                List.of());
         return LostRuns.stalled(
                 run,
                 WELCOME,

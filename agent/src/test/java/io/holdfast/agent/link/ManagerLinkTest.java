@@ -14,6 +14,8 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.Grant;
+import io.holdfast.protocol.agent.HostDevice;
+import io.holdfast.protocol.agent.HostDevices;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VirtualMachine;
@@ -110,9 +112,14 @@ class ManagerLinkTest {
 
     private boolean carriesCpu(ManagerLink link, String model) throws InterruptedException {
         link.report(AgentMessage.newBuilder()
-                .setReport(Report.newBuilder().setCpu(CpuAbilities.newBuilder().addModels(model)))
+                .setReport(Report.newBuilder()
+                        .setCpu(CpuAbilities.newBuilder().addModels(model))
+                        .setDevices(HostDevices.newBuilder()
+                                .addDevices(HostDevice.newBuilder().setName(model))))
                 .build());
-        return requireNonNull(reports.poll(60, TimeUnit.SECONDS)).hasCpu();
+        Report sent = requireNonNull(reports.poll(60, TimeUnit.SECONDS));
+        assertThat(sent.hasDevices()).as("devices are told in the same way").isEqualTo(sent.hasCpu());
+        return sent.hasCpu();
     }
 
     private boolean carriesVms(ManagerLink link) throws InterruptedException {

@@ -1,6 +1,7 @@
 package io.holdfast.agent.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.holdfast.protocol.agent.ProcessId;
@@ -106,6 +107,16 @@ class FreezerTest {
         assertThat(drained("9 0", "0 1", "0")).isFalse();
         assertThat(drained("9 0", "0 0", "1")).isFalse();
         assertThat(drained("0 0", "0 0", "0")).isFalse();
+    }
+
+    @Test
+    void nothingIsProvenOfAProcessThatDrivesADevice() throws IOException {
+        for (String folder : List.of("/dev/vfio", "/dev/bus/usb/001")) {
+            String script = "mount -t tmpfs none /dev && mkdir -p $0 && exec 3>$0/7 && echo open && read end";
+            FrozenProcess process = start(top, "unshare", "--mount", "sh", "-c", script, folder);
+            assertThat(processes.getLast().inputReader().readLine()).isEqualTo("open");
+            assertThatThrownBy(process::devices).hasMessageContaining(folder + "/7 works on");
+        }
     }
 
     private boolean drained(String stat, String inflight, String suspended) throws IOException {

@@ -33,6 +33,7 @@ class HostProcessesTest {
         command.addAll(List.of("sh", "-c", "while sleep 1; do :; done", "-name", "guest=vm1,debug-threads=on"));
         command.addAll(List.of("-uuid", "6f9619ff-8b86-4d01-b42d-00c04fc964ff"));
         command.addAll(List.of("-fw_cfg", "name=opt/io.holdfast/placement,string=" + placement));
+        command.addAll(List.of("-fw_cfg", "name=opt/io.holdfast/devices,string=0000:01:10.0 usb-1-2"));
         started.add(new ProcessBuilder(command).start());
     }
 
@@ -43,6 +44,7 @@ class HostProcessesTest {
         await().until(() -> own.scan().size() == 1);
         QemuProcess process = own.scan().getFirst();
         assertThat(process.name()).isEqualTo("vm1");
+        assertThat(process.devices()).containsExactly("0000:01:10.0", "usb-1-2");
         assertThat(process.placement().orElseThrow().datastores()).containsExactly("datastore-1");
         QemuProcesses.kill(process.pid(), process.startTicks() + 1);
         assertThat(own.scan()).as("another start time is another process").hasSize(1);

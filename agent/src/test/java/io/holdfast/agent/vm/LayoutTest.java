@@ -2,11 +2,15 @@ package io.holdfast.agent.vm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.agent.passthrough.Device;
+import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.testing.TestHost;
 import io.holdfast.agent.xml.Dom;
+import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
+import io.holdfast.protocol.agent.HostDevice;
 import io.holdfast.protocol.agent.Layout;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.SharedPath;
@@ -20,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,7 +78,47 @@ class LayoutTest {
                                 .filter(slot -> !slot.getDevice().matches("disk0|.*:00"))
                                 .toList());
             }
+            devicesOfTheHostTakeNoStoredSlot(
+                    host, "pc virtio-blk 1 1", "bus='0x00' slot='0x1e' function='0x0' multifunction='on'");
+            devicesOfTheHostTakeNoStoredSlot(
+                    host, "q35 sata 6 1", "bus='0x0b' slot='0x00' function='0x0' multifunction='on'");
         }
+    }
+
+    private void devicesOfTheHostTakeNoStoredSlot(TestHost host, String vm, String placeOfCard) throws Exception {
+        StartVm.Builder start = start(List.of(vm.split(" ")));
+        start.setLayout(defined(host, start));
+        List<GivenDevice> given = List.of(
+                device(true, "00ee:01:10.2"),
+                device(false, "usb-99-1.2"),
+                device(false, "00ee:02:00.0", "00ee:02:00.1"));
+        String xml = definition(host, DomainXml.of(start.build(), ENVIRONMENT, false, given));
+        assertThat(xml)
+                .contains(
+                        placeOfCard,
+                        "<mac address='52:54:00:00:00:77'/>",
+                        "<tag id='7'/>",
+                        "domain='0x00ee' bus='0x01' slot='0x10' function='0x2'",
+                        "<address bus='99' device='12'/>",
+                        "qemu-xhci",
+                        ">00ee:01:10.2 usb-99-1.2 00ee:02:00.0 00ee:02:00.1<");
+        assertThat(layout(xml, start).getSlotsList())
+                .containsExactlyInAnyOrderElementsOf(start.getLayout().getSlotsList());
+        if (start.getHardware().getMachine() == Machine.PC) {
+            assertThat(Stream.of(29, 30, 31).map(new LiveLayout(Dom.parse(xml))::freeAddress))
+                    .as("a hot-added device avoids them")
+                    .containsOnly(Xml.NOTHING);
+        }
+    }
+
+    private static GivenDevice device(boolean networkFunction, String... parts) {
+        HostDevice facts = HostDevice.newBuilder()
+                .setAddress(parts[0])
+                .setVendorId("eeee")
+                .setProductId("0001")
+                .setNetworkFunction(networkFunction)
+                .build();
+        return new GivenDevice(new Device(facts, List.of(parts), List.of(), "12"), "52:54:00:00:00:77", 7);
     }
 
     private StartVm.Builder start(List<String> words) {
@@ -100,9 +145,17 @@ class LayoutTest {
 
     /** What libvirt makes of a start, with the disks under their ids. */
     private Layout defined(TestHost host, StartVm.Builder start) throws Exception {
-        Path file = Files.writeString(directory.resolve("domain.xml"), DomainXml.of(start.build(), ENVIRONMENT));
+        return layout(definition(host, DomainXml.of(start.build(), ENVIRONMENT)), start);
+    }
+
+    private String definition(TestHost host, String domain) throws Exception {
+        Path file = Files.writeString(directory.resolve("domain.xml"), domain);
         String xml = host.run("virsh", "-q", "define " + file + "; dumpxml " + VM + "; undefine " + VM);
         assertThat(xml).startsWith("<domain");
+        return xml;
+    }
+
+    private static Layout layout(String xml, StartVm.Builder start) throws Exception {
         Layout.Builder layout = new LiveLayout(Dom.parse(xml)).read(List.of(STORE)).toBuilder();
         for (Disk disk : start.getDisksList()) {
             String digest = UUID.nameUUIDFromBytes(disk.getVolume().getBytes(StandardCharsets.UTF_8))

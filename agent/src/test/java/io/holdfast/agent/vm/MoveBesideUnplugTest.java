@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.holdfast.agent.lease.KeeperView;
@@ -73,6 +74,38 @@ class MoveBesideUnplugTest {
         assertThat(happened).containsExactly("moved without it");
     }
 
+    @Test
+    void aGuestWithADeviceOfItsHostNeitherLeavesNorArrivesWithItsMemory(@TempDir Path folder) throws Exception {
+        VmCommands.Parts parts = host(folder);
+        LocalRun run = parts.localRuns()
+                .change("vm", 1, r -> r.holding(List.of("usb-99-1")))
+                .orElseThrow();
+        PeerTunnels tunnels = (_, _, _) -> {
+            throw new IOException("it has begun");
+        };
+        MigrationSource source = new MigrationSource(
+                parts, tunnels, Map::of, Runnable::run, new MigrationSource.OldQemu(true, false), _ -> false);
+        Command.Builder command = Command.newBuilder();
+        command.getMigrateVmBuilder().setVmId("vm").setRun(1).setTargetRun(2);
+        assertThat(source.migrate(command.build()).getMessage()).contains(LocalRun.TIED_TO_DEVICE);
+        command.getSaveMemoryBuilder().setVmId("vm").setRun(1);
+        assertThat(parts.localRuns()
+                        .turns()
+                        .carryOut(command.build(), _ -> CommandResult.getDefaultInstance())
+                        .getMessage())
+                .contains(LocalRun.TIED_TO_DEVICE);
+
+        command.getStartVmBuilder().setVmId("vm").setRun(1).addDevicesBuilder().setLabel("key");
+        assertThatThrownBy(() -> new Admission(parts)
+                        .admit(
+                                0,
+                                command.getStartVm(),
+                                run,
+                                RunJournal.Phase.INCOMING,
+                                parts.environment().get()))
+                .hasMessageContaining("must boot");
+    }
+
     /** With one guest that runs. */
     @SuppressWarnings("NullAway") // What neither command uses is left out.
     private VmCommands.Parts host(Path folder) throws IOException {
@@ -91,7 +124,8 @@ class MoveBesideUnplugTest {
                 0,
                 false,
                 LocalRun.Transfer.NONE,
-                false));
+                false,
+                List.of()));
         RunJournal journal = new RunJournal(folder);
         journal.running(RunJournal.Entry.open("vm", 1, "web", Set.of(), "boot", RunJournal.Phase.RUNNING, 0));
         KeeperView keeper = new KeeperView(new StatusBoard(folder, "host", "boot"), System::nanoTime);

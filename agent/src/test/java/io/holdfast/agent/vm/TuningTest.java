@@ -67,7 +67,7 @@ class TuningTest {
     private String xml(boolean kvm, boolean hugePages) {
         var environment =
                 new DomainXml.Environment("h", kvm, emulator, "iqn", Map.of("store", STORE), Map.of("net", "vmbr0"));
-        return DomainXml.of(start.build(), environment, hugePages);
+        return DomainXml.of(start.build(), environment, hugePages, List.of());
     }
 
     private static String defined(String xml) throws Exception {

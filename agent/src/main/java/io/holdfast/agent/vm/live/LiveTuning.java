@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm.live;
 
+import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.vm.Hypervisor;
@@ -124,7 +125,7 @@ public final class LiveTuning {
             }
         }
         for (Element card : Dom.elements(domain, "interface")) {
-            if (!IoXml.cardHas(card, limits)) {
+            if (!GivenDevice.is(card) && !IoXml.cardHas(card, limits)) {
                 String mac = Dom.elements(card, "mac").getFirst().getAttribute("address");
                 knobs.limitCard(uuid, mac, IoXml.kilobytes(limits));
             }

@@ -209,6 +209,9 @@ public final class MigrationSource {
         if (localRun.member()) {
             throw new Admission.Refusal("impossible-here", LocalRun.NEVER_PAUSED);
         }
+        if (!localRun.devices().isEmpty()) {
+            throw new Admission.Refusal("impossible-here", LocalRun.TIED_TO_DEVICE);
+        }
         FormerMounts.refuse(parts, localRun);
         AtomicBoolean begun = new AtomicBoolean();
         parts.localRuns().change(localRun.vmId(), localRun.run(), r -> {

@@ -42,7 +42,8 @@ class GuestProbesTest {
                 0,
                 false,
                 LocalRun.Transfer.NONE,
-                false));
+                false,
+                List.of()));
         return runs;
     }
 
