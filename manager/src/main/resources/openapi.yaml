@@ -1119,6 +1119,47 @@ paths:
       responses:
         '200': {description: Host, content: {application/json: {schema: {$ref: '#/components/schemas/Host'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /hosts/{host}/actions/label-devices:
+    parameters: [{$ref: '#/components/parameters/Host'}]
+    post:
+      operationId: labelDevices
+      x-role: administrator
+      x-scope: cluster
+      summary: Give devices of a host a label that VMs can ask for, or remove their label
+      description: It changes all of them or none. A device that a VM uses keeps its label.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DeviceLabeling'}
+            examples:
+              functions: {value: {addresses: ['0000:01:10.0', '0000:01:10.2'], label: fast-net, vlan: 20}}
+      responses:
+        '200': {description: The devices of the host, content: {application/json: {schema: {$ref: '#/components/schemas/HostDeviceList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /devices:
+    get:
+      operationId: listDevices
+      x-role: viewer
+      x-scope: cluster
+      summary: The PCI and USB devices of hosts
+      parameters:
+        - {$ref: '#/components/parameters/InCluster'}
+        - {name: host, in: query, required: false, schema: {type: string}, description: 'Only of this host, by name or id'}
+      responses:
+        '200': {description: Devices, content: {application/json: {schema: {$ref: '#/components/schemas/HostDeviceList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /device-labels:
+    get:
+      operationId: listDeviceLabels
+      x-role: viewer
+      x-scope: folder
+      summary: The labels of devices that VMs can ask for
+      parameters: [{$ref: '#/components/parameters/InCluster'}]
+      responses:
+        '200': {description: Labels, content: {application/json: {schema: {$ref: '#/components/schemas/DeviceLabelList'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /hosts/{host}/actions/power-on:
     parameters: [{$ref: '#/components/parameters/Host'}]
     post:
@@ -4271,6 +4312,7 @@ components:
       properties:
         networks: {type: [array, 'null'], items: {type: string}}
         datastores: {type: [array, 'null'], items: {type: string}, description: 'For writable disks. Ids; a request may also give names.'}
+        deviceLabels: {type: [array, 'null'], items: {type: string}, description: 'Null allows none where `networks` is limited, because a device may reach any network.'}
     FolderList:
       type: object
       required: [items, roots]
@@ -4440,6 +4482,7 @@ components:
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
         secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
+        passthrough: {$ref: '#/components/schemas/Passthrough'}
         tuning: {$ref: '#/components/schemas/Tuning'}
         discFirst: {type: boolean, description: It boots from the disc even when its first disk can be booted from}
         disc:
@@ -4451,6 +4494,68 @@ components:
           oneOf:
             - {type: 'null'}
             - {type: object, required: [datastore, volume], properties: {datastore: {$ref: '#/components/schemas/Reference'}, volume: {type: string}}}
+    Passthrough:
+      type: array
+      description: 'The labels of the host devices that it gets, sorted. A label stands once for each device. Absent in an answer: none.'
+      maxItems: 8
+      items: {type: string}
+    VmDevice:
+      type: object
+      required: [label]
+      properties:
+        label: {type: string}
+        mac: {type: string, description: Of a virtual function of a network card. It is the same on every host}
+        address: {type: string, description: 'Of a device with this label that its run has. Absent: none'}
+        name: {type: string, description: Of that device}
+    HostDevice:
+      type: object
+      required: [host, hostName, address, kind, vendorId, productId, name, networkFunction, state]
+      properties:
+        host: {type: string, description: Its id}
+        hostName: {type: string}
+        address: {type: string, description: 'Such as `0000:01:10.0`, or `usb-1-2.3` for a USB port'}
+        kind: {type: string, enum: [pci, virtual-function, usb]}
+        vendorId: {type: string}
+        productId: {type: string}
+        name: {type: string}
+        iommuGroup: {type: string}
+        physicalFunction: {type: string, description: The address of the card of a virtual function}
+        networkFunction: {type: boolean, description: A virtual function of a network card}
+        label: {type: string}
+        vlan: {type: integer, description: 'Absent: untagged'}
+        state: {type: string, enum: [free, in-use, refused, missing, unknown], description: '`missing`: the device that got the label is not at this address. `unknown`: the host does not report'}
+        obstacle: {type: string, enum: [no-iommu, storage, host-network, has-functions, boot-display, platform, rdma, group, in-use, other]}
+        reason: {$ref: '#/components/schemas/Text'}
+        vm: {type: string, description: The id of the VM that has it}
+        vmName: {type: string}
+    HostDeviceList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/HostDevice'}}
+    DeviceLabeling:
+      type: object
+      required: [addresses, label]
+      properties:
+        addresses: {type: array, minItems: 1, items: {type: string}}
+        label: {type: string, description: 'Empty: they lose their label'}
+        vlan: {type: integer, minimum: 0, maximum: 4094, description: 'Of virtual functions of network cards; 0: untagged. All devices of a label have the same. Default: that of the label'}
+    DeviceLabel:
+      type: object
+      required: [cluster, name, networkFunction, vlan, total, free, hostCount]
+      properties:
+        cluster: {type: string, description: Its id}
+        name: {type: string}
+        networkFunction: {type: boolean}
+        vlan: {type: integer, description: '0: untagged'}
+        total: {type: integer, description: Devices with this label}
+        free: {type: integer, description: Those that a VM could get now}
+        hostCount: {type: integer}
+    DeviceLabelList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/DeviceLabel'}}
     Tuning:
       type: object
       description: What makes a guest fast or large. In a request, what is left out stays. A running VM gets a change at its next start.
@@ -4710,6 +4815,7 @@ components:
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
         secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
+        passthrough: {$ref: '#/components/schemas/Passthrough'}
         tuning: {$ref: '#/components/schemas/Tuning'}
     NewHardware:
       type: object
@@ -4726,6 +4832,7 @@ components:
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
         secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
+        passthrough: {$ref: '#/components/schemas/Passthrough'}
         tuning: {$ref: '#/components/schemas/Tuning'}
         discFirst: {type: boolean, default: false, description: 'Short for the boot order `cdrom`, `disk`'}
         disc: {$ref: '#/components/schemas/NewDisc'}
@@ -6125,6 +6232,7 @@ components:
         contact: {type: string, description: Whom to ask about it}
         replica: {type: boolean, description: 'It stands for a VM of the peer site, and never starts by itself'}
         encryption: {type: string, enum: [none, partial, full], description: '`full`: every disk that it writes is encrypted, and so is its firmware volume'}
+        devices: {type: array, items: {$ref: '#/components/schemas/VmDevice'}, description: 'One for each label of `hardware.passthrough`. Absent: none'}
         plainOriginals: {type: array, items: {type: string}, description: 'Names of the plain volumes that its encrypted disks have left behind. Absent: none'}
         recoveryPlan: {type: string, description: 'That replicates it. Empty: none does'}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
@@ -6544,7 +6652,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, stretch, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, encryption, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, stretch, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, encryption, passthrough, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:
