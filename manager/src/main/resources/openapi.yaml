@@ -1154,7 +1154,7 @@ paths:
     get:
       operationId: listDeviceLabels
       x-role: viewer
-      x-scope: folder
+      x-scope: group
       summary: The labels of devices that VMs can ask for
       parameters: [{$ref: '#/components/parameters/InCluster'}]
       responses:
@@ -4524,7 +4524,7 @@ components:
         label: {type: string}
         vlan: {type: integer, description: 'Absent: untagged'}
         state: {type: string, enum: [free, in-use, refused, missing, unknown], description: '`missing`: the device that got the label is not at this address. `unknown`: the host does not report'}
-        obstacle: {type: string, enum: [no-iommu, storage, host-network, has-functions, boot-display, platform, rdma, group, in-use, other]}
+        obstacle: {type: string, enum: [no-iommu, storage, host-network, has-functions, boot-display, platform, rdma, group, in-use, host-driver, parent-down, other]}
         reason: {$ref: '#/components/schemas/Text'}
         vm: {type: string, description: The id of the VM that has it}
         vmName: {type: string}
@@ -4542,9 +4542,10 @@ components:
         vlan: {type: integer, minimum: 0, maximum: 4094, description: 'Of virtual functions of network cards; 0: untagged. All devices of a label have the same. Default: that of the label'}
     DeviceLabel:
       type: object
-      required: [cluster, name, networkFunction, vlan, total, free, hostCount]
+      required: [cluster, clusterName, name, networkFunction, vlan, total, free, hostCount]
       properties:
         cluster: {type: string, description: Its id}
+        clusterName: {type: string}
         name: {type: string}
         networkFunction: {type: boolean}
         vlan: {type: integer, description: '0: untagged'}

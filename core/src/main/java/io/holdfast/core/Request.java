@@ -98,6 +98,18 @@ public sealed interface Request {
     /** Figures that were just measured. Those that are 0 keep their former values. */
     record QualifyHost(HostId host, Qualification measured) implements Request {}
 
+    /**
+     * Gives devices of a host a label that VMs can ask for.
+     *
+     * @param label empty: they lose theirs
+     * @param vlan of network functions; 0: untagged; null: that of the label
+     */
+    record LabelDevices(
+            HostId host,
+            List<String> addresses,
+            String label,
+            @Nullable Integer vlan) implements Request {}
+
     /** Enable, disable, or put into maintenance. */
     record SetAdminState(HostId host, AdminState admin) implements Request {}
 

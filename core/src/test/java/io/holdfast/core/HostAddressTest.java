@@ -102,7 +102,8 @@ class HostAddressTest {
                         host.admin(),
                         host.rack(),
                         host.site(),
-                        host.qualification()))))
+                        host.qualification(),
+                        host.deviceLabels()))))
                 .isNull();
     }
 }

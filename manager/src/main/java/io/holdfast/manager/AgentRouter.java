@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.passthrough.HostDevice;
 import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.manager.arbiter.ArbiterSights;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -20,6 +21,7 @@ import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.link.LateLink;
+import io.holdfast.manager.link.ReportedDevices;
 import io.holdfast.manager.link.ReportedVms;
 import io.holdfast.manager.link.SlotKeys;
 import io.holdfast.manager.performance.PerformanceHistory;
@@ -56,6 +58,7 @@ final class AgentRouter implements AgentListener {
     private final PerformanceHistory performance;
     private final InetSocketAddress listen;
     private final ReportedVms vms = new ReportedVms();
+    private final ReportedDevices devices = new ReportedDevices();
     private volatile @Nullable CommandRunner runner;
 
     AgentRouter(
@@ -167,6 +170,7 @@ final class AgentRouter implements AgentListener {
     public void connected(String hostId, Hello hello) {
         HostId id = new HostId(hostId);
         LOG.info("Agent of {} connected: boot {}, start {}", hostId, hello.getBootId(), hello.getAgentStart());
+        devices.forget(id);
         calls.connected(hostId, hello.getBootId());
         link.courier().connected(hostId, hello.getKnowsEncryption());
         clusters.of(id).ifPresent(loop -> link.supplyKeys(loop.state(), id));
@@ -184,6 +188,7 @@ final class AgentRouter implements AgentListener {
         hosts.clock(id, report.getWallMillis());
         hosts.oldSecureBoot(id, report.getOldSecureBootVmsList());
         hosts.pauses(id, report);
+        List<HostDevice> told = devices.of(id, report);
         hosts.switches().reported(id, report);
         hosts.unsavedTpms(id, report.getUnsavedTpmsMap());
         hosts.disk(id, new DiskSpace(report.getDiskFreeBytes(), report.getDiskTotalBytes(), report.getDiskReadOnly()));
@@ -193,7 +198,7 @@ final class AgentRouter implements AgentListener {
             }
             SlotKeys.Checked checked = configurations.slotKeys().check(loop.state(), id, report);
             var translated = AgentReports.report(
-                    checked.report(), vms.of(id, report, loop.state().vms()));
+                    checked.report(), vms.of(id, report, loop.state().vms()), told);
             loop.learn(now -> new Event.HostReported(now, id, translated));
             if (checked.news()) {
                 loop.learn(now -> new Event.SealsChecked(now, id, checked.keyInUse(), checked.forged()));

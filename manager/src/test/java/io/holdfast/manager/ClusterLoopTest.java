@@ -25,6 +25,7 @@ import io.holdfast.manager.store.Transaction;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -101,7 +102,7 @@ class ClusterLoopTest {
 
     @Test
     void reportsNeverPushAHelloOut() throws Exception {
-        Report report = AgentReports.report(io.holdfast.protocol.agent.Report.getDefaultInstance(), List.of());
+        Report report = AgentReports.report(io.holdfast.protocol.agent.Report.getDefaultInstance(), Map.of());
         try (ClusterLoop loop = new ClusterLoop(restored(), ledger(), () -> new Now(1, 0), new Shell())) {
             for (int count = 0; count < 30_000; count++) {
                 loop.learn(now -> new Event.HostReported(now, HOST, report));

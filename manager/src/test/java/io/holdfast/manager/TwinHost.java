@@ -174,6 +174,7 @@ final class TwinHost {
                     .setKnowsMemory(true)
                     .setKnowsReplication(true)
                     .setKnowsSharedDisks(true)
+                    .setKnowsPassthrough(true)
                     .setKnowsEncryption(knowsEncryption)
                     .setKnowsTuning(true)
                     .setKnowsLinksAndShares(true)

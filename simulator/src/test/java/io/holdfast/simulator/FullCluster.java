@@ -149,7 +149,8 @@ final class FullCluster {
                     plain.admin(),
                     "rack" + index / 2,
                     "",
-                    Qualification.NONE));
+                    Qualification.NONE,
+                    List.of()));
         }
         long bytes = 18 * GIB * (count - (kind < 2 ? 2 : 1)) * dice.between(45, 95) / 100;
         int used = 1 + dice.below(2);

@@ -23,6 +23,7 @@ import java.util.Set;
  * @param knowsReplication it sends and receives points, and knows site leases
  * @param knowsSharedDisks it runs VMs with shared disks
  * @param knowsEncryption it opens encrypted volumes
+ * @param knowsPassthrough it gives devices of its host to guests
  */
 public record Hello(
         String bootId,
@@ -45,7 +46,8 @@ public record Hello(
         boolean knowsLinksAndShares,
         boolean knowsReplication,
         boolean knowsSharedDisks,
-        boolean knowsEncryption) {
+        boolean knowsEncryption,
+        boolean knowsPassthrough) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -77,6 +79,7 @@ public record Hello(
                 true,
                 true,
                 Set.of(),
+                true,
                 true,
                 true,
                 true,
@@ -117,7 +120,8 @@ public record Hello(
                 knowsLinksAndShares,
                 knowsReplication,
                 knowsSharedDisks,
-                knowsEncryption);
+                knowsEncryption,
+                knowsPassthrough);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -145,6 +149,7 @@ public record Hello(
                 false,
                 false,
                 Set.of(),
+                false,
                 false,
                 false,
                 false,

@@ -2,6 +2,7 @@ package io.holdfast.core.health;
 
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.network.Networking;
+import io.holdfast.core.passthrough.HostDevice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,15 @@ public record HostHardware(
         long correctedMemoryErrors,
         long hugePagePoolBytes,
         List<GuestCpu.OfGuests> guestCpus,
-        Networking networking) {
+        Networking networking,
+        List<HostDevice> devices) {
     /** Of an older agent. */
     public static final HostHardware UNKNOWN = new HostHardware(List.of(), 0, 0);
 
     public HostHardware {
         addresses = List.copyOf(addresses);
         guestCpus = List.copyOf(guestCpus);
+        devices = List.copyOf(devices);
     }
 
     /** Of a host that does not tell its bridges. */
@@ -33,12 +36,16 @@ public record HostHardware(
             long correctedMemoryErrors,
             long hugePagePoolBytes,
             List<GuestCpu.OfGuests> guestCpus) {
-        this(addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, Networking.UNKNOWN);
+        this(addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, Networking.UNKNOWN, List.of());
     }
 
     /** Of a host that does not tell its guests' CPUs. */
     public HostHardware(List<String> addresses, long correctedMemoryErrors, long hugePagePoolBytes) {
         this(addresses, correctedMemoryErrors, hugePagePoolBytes, List.of());
+    }
+
+    public HostHardware withDevices(List<HostDevice> other) {
+        return new HostHardware(addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, networking, other);
     }
 
     /** Null: not told. */

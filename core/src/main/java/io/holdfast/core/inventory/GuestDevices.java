@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,12 +9,34 @@ import org.jspecify.annotations.Nullable;
  * @param windows the VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive
  * @param drivers the disc in the second drive; null: none
  * @param secureBoot2023 each start adds Microsoft's certificates of 2023 to Secure Boot keys that lack them
+ * @param passthrough a label for each device that it gets of its host, sorted
  */
 public record GuestDevices(
-        DiskBus diskBus, NicModel nicModel, boolean windows, Hardware.@Nullable Disc drivers, boolean secureBoot2023) {
+        DiskBus diskBus,
+        NicModel nicModel,
+        boolean windows,
+        Hardware.@Nullable Disc drivers,
+        boolean secureBoot2023,
+        List<String> passthrough) {
+    // In full, because NullAway does not see the annotation in a compact constructor.
+    public GuestDevices(
+            DiskBus diskBus,
+            NicModel nicModel,
+            boolean windows,
+            Hardware.@Nullable Disc drivers,
+            boolean secureBoot2023,
+            List<String> passthrough) {
+        this.diskBus = diskBus;
+        this.nicModel = nicModel;
+        this.windows = windows;
+        this.drivers = drivers;
+        this.secureBoot2023 = secureBoot2023;
+        this.passthrough = List.copyOf(passthrough.stream().sorted().toList());
+    }
+
     /** Devices whose Secure Boot keys are left as they are. */
     public GuestDevices(DiskBus diskBus, NicModel nicModel, boolean windows, Hardware.@Nullable Disc drivers) {
-        this(diskBus, nicModel, windows, drivers, false);
+        this(diskBus, nicModel, windows, drivers, false, List.of());
     }
 
     /** What every VM had before this could be chosen. */
@@ -43,6 +66,10 @@ public record GuestDevices(
 
     /** The same devices with another disc, or none, in the second drive. */
     public GuestDevices with(Hardware.@Nullable Disc other) {
-        return new GuestDevices(diskBus, nicModel, windows, other, secureBoot2023);
+        return new GuestDevices(diskBus, nicModel, windows, other, secureBoot2023, passthrough);
+    }
+
+    public GuestDevices withPassthrough(List<String> other) {
+        return new GuestDevices(diskBus, nicModel, windows, drivers, secureBoot2023, other);
     }
 }

@@ -101,6 +101,11 @@ public record Hardware(
                 machine, firmware, drive, disc, bootOrder, tpm, cpuModel, other, machineVersion, bootDisks, tuning);
     }
 
+    /** The same computer with these devices of its host, by their labels. */
+    public Hardware withPassthrough(List<String> labels) {
+        return withDevices(devices.withPassthrough(labels));
+    }
+
     /** The same computer in another version of its machine. */
     public Hardware withMachineVersion(String other) {
         return new Hardware(

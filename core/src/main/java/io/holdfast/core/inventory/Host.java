@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import io.holdfast.core.passthrough.DeviceLabel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param rack name of its rack, as a person has given it; empty: not known
  * @param site the building in which it stands, in a stretched cluster; empty: not known
  * @param qualification what was measured on site; only {@code Request.QualifyHost} changes it
+ * @param deviceLabels by address; only {@code Request.LabelDevices} changes them
  */
 public record Host(
         HostId id,
@@ -28,10 +30,12 @@ public record Host(
         AdminState admin,
         String rack,
         String site,
-        Qualification qualification) {
+        Qualification qualification,
+        List<DeviceLabel> deviceLabels) {
     public Host {
         datastores = List.copyOf(datastores);
         networks = List.copyOf(networks);
+        deviceLabels = List.copyOf(deviceLabels);
     }
 
     /** A new host, whose rack and site are not known. */
@@ -59,7 +63,8 @@ public record Host(
                 admin,
                 "",
                 "",
-                Qualification.NONE);
+                Qualification.NONE,
+                List.of());
     }
 
     /** This host in another rack. */
@@ -77,7 +82,8 @@ public record Host(
                 admin,
                 other,
                 site,
-                qualification);
+                qualification,
+                deviceLabels);
     }
 
     /** This host at another site. */
@@ -95,7 +101,8 @@ public record Host(
                 admin,
                 rack,
                 other,
-                qualification);
+                qualification,
+                deviceLabels);
     }
 
     /** This host with another administrative state. */
@@ -113,7 +120,8 @@ public record Host(
                 other,
                 rack,
                 site,
-                qualification);
+                qualification,
+                deviceLabels);
     }
 
     /** This host with another BMC, or none. */
@@ -131,7 +139,8 @@ public record Host(
                 admin,
                 rack,
                 site,
-                qualification);
+                qualification,
+                deviceLabels);
     }
 
     /** This host with other networks. */
@@ -149,7 +158,8 @@ public record Host(
                 admin,
                 rack,
                 site,
-                qualification);
+                qualification,
+                deviceLabels);
     }
 
     /** This host with a lease slot. */
@@ -167,7 +177,8 @@ public record Host(
                 admin,
                 rack,
                 site,
-                qualification);
+                qualification,
+                deviceLabels);
     }
 
     /** This host with other datastores. */
@@ -185,7 +196,27 @@ public record Host(
                 admin,
                 rack,
                 site,
-                qualification);
+                qualification,
+                deviceLabels);
+    }
+
+    /** This host with other labels on its devices. */
+    public Host withDeviceLabels(List<DeviceLabel> other) {
+        return new Host(
+                id,
+                name,
+                managementAddress,
+                cpuCores,
+                memoryBytes,
+                bmc,
+                leaseSlot,
+                datastores,
+                networks,
+                admin,
+                rack,
+                site,
+                qualification,
+                other);
     }
 
     /** This host with other measurements. */
@@ -203,6 +234,7 @@ public record Host(
                 admin,
                 rack,
                 site,
-                other);
+                other,
+                deviceLabels);
     }
 }

@@ -169,6 +169,11 @@ public record Vm(
         return false;
     }
 
+    /** It gets a device of its host, which goes on working while the guest stands still. */
+    public boolean hasPassthrough() {
+        return !hardware.devices().passthrough().isEmpty();
+    }
+
     /** Of its first encrypted disk; empty: it has none. */
     public String keyId() {
         for (Disk disk : disks) {

@@ -21,8 +21,8 @@ import java.util.Set;
  *
  * <p>Insight: the planner leaves a VM down only when every host that may take the VM is blocked. To block a host, the
  * other VMs of the failure must spend a share x of their memory there, or a share y of their cores, or a VM that a
- * strict rule keeps apart. All x add up to 1 at most, and so do all y. So for any weight w, the sum of min(x, w y) over
- * the blocked hosts is at most 1 + w. Where the sum is higher, a host stays open.
+ * strict rule keeps apart or that takes its devices. All x add up to 1 at most, and so do all y. So for any weight w,
+ * the sum of min(x, w y) over the blocked hosts is at most 1 + w. Where the sum is higher, a host stays open.
  *
  * <p>A "no" says nothing: then the planner must be asked.
  */
@@ -99,7 +99,7 @@ public final class AmpleRoom {
         }
         for (int unit : units) {
             BitSet closed = rivals.get(unit).isEmpty() ? gone : (BitSet) gone.clone();
-            int moving = 0;
+            int moving = board.devices().neededBy(unit) ? board.devices().closable(unit, units, takers(unit)) : 0;
             for (HostId rival : rivals.get(unit)) {
                 moving += lost.contains(rival) ? 1 : 0;
                 close(closed, rival);

@@ -54,6 +54,7 @@ final class Board {
     private final List<@Nullable RuleId> strictRule = new ArrayList<>();
     private final double[] cpu;
     private final double[] memory;
+    private final DeviceRoom devices;
     private final int[] placedOn;
     private final int[] eachAlone;
     private final Map<List<List<HostId>>, int[]> sitePlaces = new HashMap<>();
@@ -80,6 +81,7 @@ final class Board {
                 .toArray();
         placedOn = new int[members.size()];
         Arrays.fill(placedOn, -1);
+        devices = new DeviceRoom(hosts, members);
         reachability();
         applyRules(unitOf);
     }
@@ -135,6 +137,10 @@ final class Board {
                             .map(vm -> List.<Object>of(vm.datastores(), vm.networks(), vm.excluded()))
                             .toList(),
                     _ -> reaching(unit)));
+            int index = allowed.size();
+            for (int host = 0; devices.neededBy(index) && host < hosts.size(); host++) {
+                set.set(host, set.get(host) && devices.fits(index, host));
+            }
             allowed.add(set);
             hostRank.add(null);
             groups.add(new ArrayList<>());
@@ -252,6 +258,10 @@ final class Board {
         }
     }
 
+    DeviceRoom devices() {
+        return devices;
+    }
+
     double[] cpu() {
         return cpu;
     }
@@ -355,7 +365,9 @@ final class Board {
     }
 
     boolean fits(int unit, int host) {
-        return cpu[unit] <= cpuFree[host] + EPSILON && memory[unit] <= memoryFree[host] + EPSILON;
+        return cpu[unit] <= cpuFree[host] + EPSILON
+                && memory[unit] <= memoryFree[host] + EPSILON
+                && devices.fits(unit, host);
     }
 
     /** Reachability and strict rules, without capacity. */
@@ -450,6 +462,7 @@ final class Board {
     private void move(int unit, int host, int sign) {
         cpuFree[host] -= sign * cpu[unit];
         memoryFree[host] -= sign * memory[unit];
+        devices.move(unit, host, sign);
         load[host] += sign * cpu[unit];
         for (PlanVm vm : members.get(unit)) {
             count[host] += sign;
@@ -530,18 +543,25 @@ final class Board {
         if (!reachable && !vm.excluded().isEmpty()) {
             return new Waiting(Waiting.Reason.START_FAILED_EVERYWHERE, List.of(""));
         }
+        if (reachable
+                && devices.neededBy(unit)
+                && reaching(List.of(vm)).stream().noneMatch(host -> devices.fits(unit, host))) {
+            return Waiting.noDevice(members.get(unit).stream()
+                    .flatMap(member -> member.devices().stream())
+                    .toList());
+        }
         RuleId rule = strictRule.get(unit);
         boolean fitsAnywhere = IntStream.range(0, hosts.size()).anyMatch(host -> fits(unit, host));
         if (rule != null && fitsAnywhere) {
             return new Waiting(Waiting.Reason.RULES, List.of(rule.value()));
         }
-        return noCapacity(vm);
+        return noCapacity(unit, vm);
     }
 
-    private Waiting noCapacity(PlanVm vm) {
+    private Waiting noCapacity(int unit, PlanVm vm) {
         int most = 0;
         for (int host = 1; host < hosts.size(); host++) {
-            if (memoryFree[host] > memoryFree[most]) {
+            if (devices.fits(unit, host) && (memoryFree[host] > memoryFree[most] || !devices.fits(unit, most))) {
                 most = host;
             }
         }

@@ -3,7 +3,10 @@ package io.holdfast.core.placement;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -17,6 +20,7 @@ import java.util.TreeSet;
  * @param loadCores cores busy, as it reports, smoothed
  * @param datastores on which it holds a lease now
  * @param networks that it carries, with an uplink up
+ * @param devices how many are free, by label
  */
 public record PlanHost(
         HostId id,
@@ -27,7 +31,22 @@ public record PlanHost(
         int vmCount,
         double loadCores,
         Set<DatastoreId> datastores,
-        Set<String> networks) {
+        Set<String> networks,
+        Map<String, Integer> devices) {
+    /** One without devices. */
+    public PlanHost(
+            HostId id,
+            double cpuCapacity,
+            double cpuUsed,
+            double memoryCapacity,
+            double memoryUsed,
+            int vmCount,
+            double loadCores,
+            Set<DatastoreId> datastores,
+            Set<String> networks) {
+        this(id, cpuCapacity, cpuUsed, memoryCapacity, memoryUsed, vmCount, loadCores, datastores, networks, Map.of());
+    }
+
     /** This host with one more VM ({@code sign} 1), or without it (-1). */
     public PlanHost carrying(PlanVm vm, int sign) {
         return new PlanHost(
@@ -39,7 +58,38 @@ public record PlanHost(
                 vmCount + sign,
                 loadCores,
                 datastores,
-                networks);
+                networks,
+                devicesAfter(vm.devices(), sign));
+    }
+
+    /** This host after it has given out a device of each of these labels ({@code sign} 1), or got them back (-1). */
+    public PlanHost giving(List<String> labels, int sign) {
+        return new PlanHost(
+                id,
+                cpuCapacity,
+                cpuUsed,
+                memoryCapacity,
+                memoryUsed,
+                vmCount,
+                loadCores,
+                datastores,
+                networks,
+                devicesAfter(labels, sign));
+    }
+
+    /** Whether a device is free for each of these labels. */
+    public boolean has(List<String> labels) {
+        Map<String, Integer> left = devicesAfter(labels, 1);
+        return labels.stream().allMatch(label -> left.getOrDefault(label, 0) >= 0);
+    }
+
+    private Map<String, Integer> devicesAfter(List<String> labels, int sign) {
+        if (labels.isEmpty()) {
+            return devices;
+        }
+        Map<String, Integer> left = new TreeMap<>(devices);
+        labels.forEach(label -> left.merge(label, -sign, Integer::sum));
+        return left;
     }
 
     /** This host with room for more virtual cores and more bytes. */
@@ -53,18 +103,21 @@ public record PlanHost(
                 vmCount,
                 loadCores,
                 datastores,
-                networks);
+                networks,
+                devices);
     }
 
     /** This host with leases on these datastores too. */
     public PlanHost reaching(Collection<DatastoreId> more) {
         Set<DatastoreId> all = new TreeSet<>(datastores);
         all.addAll(more);
-        return new PlanHost(id, cpuCapacity, cpuUsed, memoryCapacity, memoryUsed, vmCount, loadCores, all, networks);
+        return new PlanHost(
+                id, cpuCapacity, cpuUsed, memoryCapacity, memoryUsed, vmCount, loadCores, all, networks, devices);
     }
 
     /** This host with no core busy. */
     public PlanHost idle() {
-        return new PlanHost(id, cpuCapacity, cpuUsed, memoryCapacity, memoryUsed, vmCount, 0, datastores, networks);
+        return new PlanHost(
+                id, cpuCapacity, cpuUsed, memoryCapacity, memoryUsed, vmCount, 0, datastores, networks, devices);
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param preferred taken if it can be: where it ran before, or where the last plan had it
  * @param excluded hosts that may not take it, such as those on which its start has failed
+ * @param devices a label for each device that it needs
  */
 public record PlanVm(
         VmId id,
@@ -21,9 +22,23 @@ public record PlanVm(
         List<String> networks,
         RestartPriority priority,
         @Nullable HostId preferred,
-        List<HostId> excluded) {
+        List<HostId> excluded,
+        List<String> devices) {
+    /** One that needs no device. */
+    public PlanVm(
+            VmId id,
+            int cpuCores,
+            long memoryBytes,
+            List<DatastoreId> datastores,
+            List<String> networks,
+            RestartPriority priority,
+            @Nullable HostId preferred,
+            List<HostId> excluded) {
+        this(id, cpuCores, memoryBytes, datastores, networks, priority, preferred, excluded, List.of());
+    }
+
     /** This demand with other wishes for its host. */
     public PlanVm with(@Nullable HostId first, List<HostId> never) {
-        return new PlanVm(id, cpuCores, memoryBytes, datastores, networks, priority, first, never);
+        return new PlanVm(id, cpuCores, memoryBytes, datastores, networks, priority, first, never, devices);
     }
 }

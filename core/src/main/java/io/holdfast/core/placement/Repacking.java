@@ -46,6 +46,7 @@ final class Repacking {
     private final double[] memory;
     private final double[] cpuFree;
     private final double[] memoryFree;
+    private final DeviceRoom devices;
     private final double cpuScale;
     private final double memoryScale;
     private final int[][] groups;
@@ -84,6 +85,7 @@ final class Repacking {
         memory = board.memory();
         cpuFree = board.cpuFree().clone();
         memoryFree = board.memoryFree().clone();
+        devices = new DeviceRoom(board.devices());
         groups = board.strictGroups();
         groupOnHost = board.strictGroupCounts();
         groupPlace = board.strictGroupPlaces();
@@ -269,7 +271,8 @@ final class Repacking {
     private boolean fits(int unit, int host) {
         if (cpu[unit] > cpuFree[host] + Board.EPSILON
                 || memory[unit] > memoryFree[host] + Board.EPSILON
-                || !allowed[unit].get(host)) {
+                || !allowed[unit].get(host)
+                || !devices.fits(unit, host)) {
             return false;
         }
         for (int group : groups[unit]) {
@@ -343,6 +346,7 @@ final class Repacking {
     private void account(int unit, int host, int sign) {
         cpuFree[host] -= sign * cpu[unit];
         memoryFree[host] -= sign * memory[unit];
+        devices.move(unit, host, sign);
         worth += sign * worthOf[unit];
         size += sign * (cpu[unit] * cpuScale + memory[unit] * memoryScale) / 2;
         for (int group : groups[unit]) {

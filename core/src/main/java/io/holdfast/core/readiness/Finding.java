@@ -176,6 +176,9 @@ public enum Finding {
     SHARED_DISK_TOGETHER(
             "Virtual machines that share a disk can fail with one host: {0}. Run them on different hosts, under a strict anti-affinity rule.",
             "共享磁盘的虚拟机可能随同一台主机一起故障：{0}。请让它们在不同主机上运行，并设置强制反亲和规则。"),
+    PASSTHROUGH_NOT_PARKED(
+            "Virtual machines with a passthrough device are never parked: {0}. A host that loses its lease powers them off, and HA restarts them where such a device is free.",
+            "带直通设备的虚拟机不会被冻结：{0}。主机失去租约时会将其断电，HA 会在有空闲同类设备的主机上重启它们。"),
     SECURE_BOOT_OLD(
             "Some virtual machines ({0} in all) lack Microsoft's Secure Boot keys of 2023, and cannot boot newer loaders: {1}. Suspend BitLocker in each, then stop and start it after \"holdfast vm set {2} --secure-boot-2023\".",
             "有 {0} 台虚拟机缺少微软 2023 年的安全启动密钥，无法启动较新的引导程序：{1}。请先在各虚拟机中暂停 BitLocker，执行 \"holdfast vm set {2} --secure-boot-2023\"，然后关机再开机。"),

@@ -16,6 +16,7 @@ public enum Topic {
     CPU,
     SECURE_BOOT,
     ENCRYPTION,
+    PASSTHROUGH,
     // Of the manager or of a host
     DISK,
     CERTIFICATE,

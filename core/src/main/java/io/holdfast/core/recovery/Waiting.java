@@ -9,6 +9,11 @@ public record Waiting(Reason reason, List<String> arguments) {
         arguments = List.copyOf(arguments);
     }
 
+    /** No host that could take a VM has a free device for each of these labels. */
+    public static Waiting noDevice(List<String> labels) {
+        return new Waiting(Reason.NO_DEVICE, List.of(String.join(", ", labels)));
+    }
+
     /** The closed set. */
     public enum Reason {
         NO_PROOF(Message.WAIT_NO_PROOF),
@@ -26,6 +31,7 @@ public record Waiting(Reason reason, List<String> arguments) {
         TWO_COPIES(Message.WAIT_TWO_COPIES),
         NO_HOST_HAS_NETWORK(Message.WAIT_NO_HOST_HAS_NETWORK),
         NO_CAPACITY(Message.WAIT_NO_CAPACITY),
+        NO_DEVICE(Message.WAIT_NO_DEVICE),
         RULES(Message.WAIT_RULES),
         AGENT_TOO_OLD(Message.WAIT_AGENT_TOO_OLD),
         MACHINE_VERSION(Message.WAIT_MACHINE_VERSION),
@@ -67,6 +73,7 @@ public record Waiting(Reason reason, List<String> arguments) {
         /** The host has not told its CPU since its boot, or not yet the guest's. */
         CPU_UNREAD(Message.WAIT_CPU_UNREAD),
         SHARED_DISK(Message.WAIT_SHARED_DISK),
+        PASSTHROUGH(Message.WAIT_PASSTHROUGH),
         MOVES_AT_A_TIME(Message.WAIT_MOVES_AT_A_TIME),
         OTHERS_MOVE_FIRST(Message.WAIT_OTHERS_MOVE_FIRST),
         RECOVERY_FIRST(Message.WAIT_RECOVERY_FIRST);

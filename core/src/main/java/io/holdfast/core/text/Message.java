@@ -303,6 +303,7 @@ public enum Message implements Wording {
     WAIT_NO_CAPACITY(
             "no host has {0} vCPUs and {1} MiB free; the most free is {2} vCPUs and {3} MiB",
             "没有主机能提供 {0} 个 vCPU 和 {1} MiB 内存；目前最多空闲 {2} 个 vCPU 和 {3} MiB"),
+    WAIT_NO_DEVICE("no host that could take it has free devices with these labels: {0}", "可接收它的主机都没有带以下标签的空闲设备：{0}"),
     WAIT_RULES("the strict rule {0} leaves no host", "受严格规则 {0} 限制，没有可用的主机"),
     WAIT_AGENT_TOO_OLD(
             "the agent on host {0} is too old for its disks or its hardware; upgrade that agent",
@@ -345,6 +346,7 @@ public enum Message implements Wording {
             "it cannot be migrated live ({0}). Shut it down yourself, or allow that: holdfast vm set {1} --may-power-off true",
             "无法热迁移（{0}）。请自行关机，或允许自动关机：“holdfast vm set {1} --may-power-off true”"),
     WAIT_SHARED_DISK("it has a shared disk, and must never be paused; use a cold migration", "它有共享磁盘，不能被暂停；请使用冷迁移"),
+    WAIT_PASSTHROUGH("it has a passthrough device of its host; use a cold migration", "它使用所在主机的直通设备；请使用冷迁移"),
     WAIT_MOVES_AT_A_TIME("others are migrated from or to these hosts first", "先完成这些主机上的其他迁移"),
     WAIT_CPU(
             "host {0} cannot take it live, because {1}. Migrate it with a restart: holdfast vm migrate {2} {0} --cold",
@@ -392,6 +394,10 @@ public enum Message implements Wording {
             WARNING,
             "Host {0} has no KVM, but other hosts have. It takes no virtual machines. Turn virtualisation on in its setup (BIOS).",
             "主机 {0} 没有 KVM，而其他主机有，因此不接收虚拟机。请在其设置（BIOS）中开启虚拟化。"),
+    ALARM_DEVICE_UNUSABLE(
+            WARNING,
+            "Host {0} can't pass device {1} with the label {2} through: {3}.",
+            "主机 {0} 无法直通标签为 {2} 的设备 {1}：{3}。"),
     ALARM_NFS_UNSAFE(WARNING, "Host {0} has mounted datastore {1} unsafely: {2}.", "主机 {0} 挂载数据存储 {1} 的方式不安全：{2}。"),
     ALARM_DATASTORE_COPIES(
             ERROR,

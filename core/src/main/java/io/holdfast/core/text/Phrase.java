@@ -2,6 +2,47 @@ package io.holdfast.core.text;
 
 /** Words that stand inside a {@link Message} or an answer. They are never an alarm or a line of the timeline. */
 public enum Phrase implements Wording {
+    // Passthrough devices
+    DEVICE_NO_IOMMU("it has no usable IOMMU; enable that in the firmware and the kernel", "它没有可用的 IOMMU；请在固件和内核中启用"),
+    DEVICE_STORAGE("it is a storage device, whose writes no lease could stop", "它是存储设备，租约无法阻止其写入"),
+    DEVICE_HOST_NETWORK("the host uses this network card, or its interface is up", "主机正在使用该网卡，或其接口处于启用状态"),
+    DEVICE_HAS_FUNCTIONS("it has virtual functions; take those", "它已启用虚拟功能；请改用虚拟功能"),
+    DEVICE_BOOT_DISPLAY("it is the host's boot display", "它是主机的启动显示设备"),
+    DEVICE_PLATFORM("the host itself needs it", "主机自身需要该设备"),
+    DEVICE_RDMA("it can reach storage by RDMA", "它可以通过 RDMA 访问存储"),
+    DEVICE_GROUP("another device of its IOMMU group can't go with it", "其 IOMMU 组中的另一设备不能随它一起直通"),
+    DEVICE_IN_USE("another program on the host uses it", "主机上的其他程序正在使用它"),
+    DEVICE_HOST_DRIVER("a driver of the host has it; bind it to vfio-pci", "它被主机的驱动占用；请将其绑定到 vfio-pci"),
+    DEVICE_PARENT_DOWN("the interface of its physical function is down", "其物理功能的接口未启用"),
+    DEVICE_OTHER("its host refuses it", "所在主机拒绝直通该设备"),
+    DEVICE_DETAIL("{0} ({1})", "{0}（详情：{1}）"),
+    DEVICE_MISSING("the host reports no device {0} at this address", "主机未在该地址报告设备 {0}"),
+    DEVICE_GOES_WITH(
+            "it shares its IOMMU group with {0}, and only one of them can have a label",
+            "它与 {0} 同属一个 IOMMU 组，其中只有一个可以设置标签"),
+    DEVICE_REFUSED("{0} can't be passed through, because {1}", "{0} 不能直通，因为{1}"),
+    DEVICE_UNKNOWN(
+            "there is none at {0}; \"holdfast device list\" shows the addresses",
+            "地址 {0} 上没有设备；可用 \"holdfast device list\" 查看地址"),
+    DEVICE_NONE_NAMED("name at least one address", "请至少指定一个地址"),
+    DEVICE_HOST_SILENT("the host does not report; try again when it does", "主机未上报；请在其恢复上报后重试"),
+    DEVICE_KEEPS_LABEL(
+            "{0} keeps its label while {1} runs there; stop that virtual machine first",
+            "{1} 在该主机上运行期间，{0} 的标签不能更改；请先关闭该虚拟机"),
+    DEVICE_NO_VLAN("{0} is no virtual function of a network card, so it takes no VLAN", "{0} 不是网卡的虚拟功能，不能设置 VLAN"),
+    DEVICE_UNLIKE(
+            "the devices with the label {0} would differ in their kind or their VLAN; take another label",
+            "标签 {0} 下设备的类型或 VLAN 将不一致；请使用其他标签"),
+    DEVICE_LABEL_FORM(
+            "a label has up to 63 letters, digits, dots, hyphens and underscores, begins with a letter or digit, and is not \"all\" or \"none\"",
+            "标签最多 63 个字符，可含字母、数字、点、连字符和下划线，须以字母或数字开头，且不能是“all”或“none”"),
+    DEVICE_NO_MEMORY(
+            "the state of a passthrough device can't be saved; shut the guest down, or take a snapshot without memory",
+            "直通设备的状态无法保存；请关机，或创建不含内存的快照"),
+    DEVICE_NO_REPLICA(
+            "a replicated virtual machine can't have a passthrough device; use a recovery plan on backups",
+            "有容灾复制的虚拟机不能使用直通设备；请使用基于备份的恢复计划"),
+
     // Why encryption refuses a request
     COPY_STAYS_ENCRYPTED("its source is encrypted, so the copy must be too", "源卷已加密，副本也必须加密"),
     ENCRYPTION_OLD_AGENT("the agent of host {0} is too old. Upgrade it first", "主机 {0} 的代理版本过旧，请先升级"),
@@ -23,6 +64,7 @@ public enum Phrase implements Wording {
     TARGET_NOT_HEALTHY("it is not healthy", "状态不正常"),
     TARGET_LACKS_DATASTORE("it does not reach datastore {0}", "无法访问数据存储 {0}"),
     TARGET_LACKS_NETWORK("it does not carry network {0}", "未接入网络 {0}"),
+    TARGET_LACKS_DEVICE("it lacks free devices with these labels: {0}", "缺少带以下标签的空闲设备：{0}"),
     TARGET_LACKS_ROOM(
             "{0} vCPUs and {1} MiB are needed; it has {2} vCPUs and {3} MiB free",
             "需要 {0} 个 vCPU、{1} MiB；仅剩 {2} 个 vCPU、{3} MiB"),
@@ -302,6 +344,7 @@ public enum Phrase implements Wording {
     DID_CHANGE_HOST("changed host", "修改主机"),
     DID_REMOVE_HOST("removed host", "移除主机"),
     DID_QUALIFY_HOST("measured host", "测量主机"),
+    DID_LABEL_DEVICES("changed the device labels of host", "更改设备标签：主机"),
     DID_SET_BMC("changed the BMC of host", "更改 BMC：主机"),
     DID_ENABLE_HOST("enabled host", "启用主机"),
     DID_DISABLE_HOST("disabled host", "停用主机"),

@@ -1,8 +1,6 @@
 package io.holdfast.core.text;
 
-/**
- * Why a request is refused: what was asked, what is wrong, what to do. The names are the codes of the REST interface.
- */
+/** Why a request is refused, and what to do. The names are the codes of the REST interface. */
 public enum Refusal implements Text {
     REJECT_UNKNOWN_HOST(
             "There is no host {0} in this cluster. List the hosts and use a name or id from there.",
@@ -554,6 +552,7 @@ public enum Refusal implements Text {
             "{1} holds {0} down. Make sure that it can't return as a primary, then release it: \"holdfast vm release {0}\".",
             "{1} 要求 {0} 保持关机。请确认它不会再以主节点身份启动，然后解除：\"holdfast vm release {0}\"。"),
     REJECT_ENCRYPTION("Encryption of {0}: {1}.", "{0} 的加密：{1}。"),
+    REJECT_PASSTHROUGH("Devices of {0}: {1}.", "{0} 的设备：{1}。"),
     REJECT_PLAN("Recovery plan {0}: {1}.", "恢复计划 {0}：{1}。"),
     REJECT_REPLICA(
             "{0} is a replica. Do that at its primary site, or bring its recovery plan here by a switch-over or a failover. To delete it, take it out of the plan first.",

@@ -192,6 +192,9 @@ public final class Permissions {
             operator          POST   /hosts/{host}/actions/shutdown                  cluster  one
             operator          POST   /hosts/{host}/actions/lift-hold                 cluster  one
             operator          POST   /hosts/{host}/actions/power-on                  cluster  one
+            administrator     POST   /hosts/{host}/actions/label-devices             cluster  one
+            viewer            GET    /devices                                        cluster
+            viewer            GET    /device-labels                                  group
             viewer            GET    /hosts/{host}/qualify                           cluster
             administrator     POST   /hosts/{host}/qualify                                    one
             administrator     POST   /hosts/{host}/confirm-isolation                 cluster  two

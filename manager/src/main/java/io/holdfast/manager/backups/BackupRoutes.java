@@ -361,6 +361,10 @@ public record BackupRoutes(
             taken.add(mac);
             nics.add(new Nic(network.isEmpty() ? nic.network() : network, mac, nic.connected() && !disconnected));
         }
-        return vm.withNics(nics).withSchedule(null);
+        // A passed card would reach the original's network.
+        Vm apart = disconnected || !network.isEmpty()
+                ? vm.withHardware(vm.hardware().withPassthrough(List.of()))
+                : vm;
+        return apart.withNics(nics).withSchedule(null);
     }
 }

@@ -46,6 +46,7 @@ public record RestoreTests(BackupTasks tasks, RestoreSteps steps) {
                 id, "restore-test-" + id.value().substring(0, 8), name -> RestoreSteps.datastore(loop.state(), name));
         Vm vm = restored.vm()
                 .withNics(List.of())
+                .withHardware(restored.vm().hardware().withPassthrough(List.of()))
                 .withSchedule(null)
                 .but()
                 .priority(RestartPriority.NEVER)

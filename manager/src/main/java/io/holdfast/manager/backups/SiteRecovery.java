@@ -207,6 +207,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
             requireNetworks(loop.state(), plan, restored.vm());
             Vm vm = restored.vm()
                     .withNics(plan.drillNics(restored.vm().nics()))
+                    .withHardware(restored.vm().hardware().withPassthrough(List.of()))
                     .withSchedule(null)
                     .but()
                     .priority(RestartPriority.NEVER)

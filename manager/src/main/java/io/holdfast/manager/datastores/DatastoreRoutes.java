@@ -444,7 +444,8 @@ public final class DatastoreRoutes {
                 host.admin(),
                 host.rack(),
                 host.site(),
-                host.qualification());
+                host.qualification(),
+                host.deviceLabels());
     }
 
     private void remove(Context context) {

@@ -13,6 +13,7 @@ import io.holdfast.manager.link.AgentLink;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.CommandSigner;
+import io.holdfast.manager.link.DeviceClaims;
 import io.holdfast.manager.link.FormerRuns;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.SanRequests;
@@ -184,9 +185,10 @@ public final class CommandRunner {
         if (command instanceof Command.PrepareIncoming prepare) {
             message = SourceRenewals.add(message, prepare, loop.state());
         }
-        if (message.getCommand().hasStartVm()) {
+        if (command instanceof Command.StartVm start && message.getCommand().hasStartVm()) {
             ManagerMessage.Builder whole = message.toBuilder();
             StartVm.Builder vm = whole.getCommandBuilder().getStartVmBuilder();
+            vm.addAllDevices(DeviceClaims.of(loop.state(), start.host(), start.vm()));
             starts.accept(loop.state(), vm);
             formerRuns.complete(loop.state(), vm);
             arrivals.complete(loop.state(), command.host(), vm);

@@ -11,12 +11,14 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps VMs to the networks and datastores that their folders allow. It compares the states and not the requests, so it
- * holds for every way to change a VM. What a VM has had in a folder stays, also when the folder allows less.
+ * Keeps VMs to the networks, datastores and devices that their folders allow. It compares the states and not the
+ * requests, so it holds for every way to change a VM. What a VM has had in a folder stays, also when the folder allows
+ * less.
  */
 public final class Zones {
     private Zones() {}
@@ -71,12 +73,27 @@ public final class Zones {
                     throw ProblemException.of(InventoryProblem.FOLDER_NETWORK, after.path(folder.id()), nic.network());
                 }
             }
+            for (Vm form : List.of(vm, vm.atNextStart())) {
+                for (String label : form.hardware().devices().passthrough()) {
+                    if (!folder.allowed().hasDevice(label)
+                            && (had == null || devices(had, label) < devices(vm, label))) {
+                        throw ProblemException.of(InventoryProblem.FOLDER_DEVICE, after.path(folder.id()), label);
+                    }
+                }
+            }
             for (Disk disk : vm.disks()) {
                 if (!disk.readOnly() && (had == null || !writes(had, disk))) {
                     require(after, folder, state, disk.datastore());
                 }
             }
         }
+    }
+
+    /** How many it has, or gets at its next start. */
+    private static int devices(Vm vm, String label) {
+        return Math.max(
+                Collections.frequency(vm.hardware().devices().passthrough(), label),
+                Collections.frequency(vm.atNextStart().hardware().devices().passthrough(), label));
     }
 
     private static boolean joins(Vm vm, Nic nic) {

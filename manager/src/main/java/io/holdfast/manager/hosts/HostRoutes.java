@@ -224,7 +224,8 @@ public final class HostRoutes {
                                     old.admin(),
                                     rack == null ? old.rack() : rack,
                                     site == null ? old.site() : site,
-                                    old.qualification());
+                                    old.qualification(),
+                                    old.deviceLabels());
                             List<Request> requests = withNetworks(state, host.networks(), new Request.ChangeHost(host));
                             if (replaced) {
                                 requests.addFirst(new Request.ReplaceHost(id));

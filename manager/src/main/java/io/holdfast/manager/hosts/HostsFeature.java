@@ -35,6 +35,7 @@ public final class HostsFeature {
                         frame.ledger(),
                         frame.tasks())
                 .routes(ceph));
+        frame.serve(new PassthroughRoutes(frame.clusters(), frame.directory(), frame.writes()).routes());
         HostCertificates certificates = new HostCertificates(frame.ledger(), frame.workers());
         frame.serve(
                 new EnrolmentRoutes(frame.directory(), frame.writes(), authority, certificates, advertised).routes());

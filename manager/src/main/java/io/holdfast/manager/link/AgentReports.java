@@ -29,6 +29,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.passthrough.HostDevice;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.Hello;
@@ -82,12 +83,13 @@ public final class AgentReports {
                 hello.getKnowsLinksAndShares(),
                 hello.getKnowsReplication(),
                 hello.getKnowsSharedDisks(),
-                hello.getKnowsEncryption());
+                hello.getKnowsEncryption(),
+                hello.getKnowsPassthrough());
     }
 
     /** A report. */
     public static io.holdfast.core.health.Report report(Report report, Map<VmId, Vm> vms) {
-        return report(report, vms(report, vms));
+        return report(report, vms(report, vms), List.of());
     }
 
     static List<VmStatus> vms(Report report, Map<VmId, Vm> vms) {
@@ -95,8 +97,8 @@ public final class AgentReports {
         return List.copyOf(report.getVmsList().stream().map(vm -> vm(vm, vms)).toList());
     }
 
-    /** A report whose VMs are translated already. */
-    public static io.holdfast.core.health.Report report(Report report, List<VmStatus> vms) {
+    /** A report whose VMs and devices are translated already. */
+    public static io.holdfast.core.health.Report report(Report report, List<VmStatus> vms, List<HostDevice> devices) {
         return new io.holdfast.core.health.Report(
                 report.getSequence(),
                 report.getLeasesList().stream().map(AgentReports::lease).toList(),
@@ -127,7 +129,8 @@ public final class AgentReports {
                         report.getHardware().getCorrectedMemoryErrors(),
                         Math.clamp(report.getHardware().getHugePagePoolBytes(), 0, 1L << 50),
                         guestCpus(report),
-                        NetworkReports.of(report)));
+                        NetworkReports.of(report),
+                        devices));
     }
 
     /** What a host can give a guest. */

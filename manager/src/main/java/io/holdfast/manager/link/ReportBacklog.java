@@ -23,8 +23,8 @@ final class ReportBacklog {
 
     void read(Report report) {
         last = report;
-        // The CPU is told only once.
-        if (!heard || report.hasCpu()) {
+        // The CPU and the devices are told only once.
+        if (!heard || report.hasCpu() || report.hasDevices()) {
             flush();
         }
         if (!heard) {

@@ -54,6 +54,14 @@ public enum InventoryProblem implements ProblemKind {
             409,
             "Folder {0} does not allow network {1}. Take another network, or ask an administrator to allow this one.",
             "文件夹 {0} 不允许使用网络 {1}。请改用其他网络，或请管理员允许该网络。"),
+    FOLDER_DEVICE(
+            409,
+            "Folder {0} does not allow devices with the label {1}. Ask an administrator to allow them.",
+            "文件夹 {0} 不允许使用标签为 {1} 的设备。请联系管理员允许该标签。"),
+    DEVICE_LABEL_UNKNOWN(
+            404,
+            "No device of this cluster has the label {0}. \"holdfast device labels\" lists the labels.",
+            "本集群中没有标签为 {0} 的设备。可用 \"holdfast device labels\" 列出标签。"),
     FOLDER_DATASTORE(
             409,
             "Folder {0} does not allow datastore {1}. Take another datastore, or ask an administrator to allow this one.",

@@ -57,6 +57,7 @@ final class AddedFields {
             Field.of(Vm.class, "displayName", "\"\""),
             Field.of(Vm.class, "folder", "\"\""),
             Field.of(ofFeature("folders.Folder"), "allowed", "{\"networks\":null,\"datastores\":null}"),
+            Field.of(ofFeature("folders.Allowed"), "deviceLabels", "null"),
             Field.of(Shutdown.class, "restart", "\"NO\""),
             Field.of(Volume.class, "displayName", "\"\""),
             Field.of(
@@ -83,6 +84,8 @@ final class AddedFields {
                             + "\"bmcAnswerMillis\":0,\"powerOffMillis\":0,\"leaseWrites\":[],\"preemptMillis\":0,"
                             + "\"moveBytesPerSecond\":0}"),
             Field.of(GuestDevices.class, "secureBoot2023", "false"),
+            Field.of(GuestDevices.class, "passthrough", "[]"),
+            Field.of(Host.class, "deviceLabels", "[]"),
             Field.of(Host.class, "site", "\"\""),
             Field.of(Rule.VmHost.class, "sites", "[]"),
             Field.of(Rule.Apart.class, "bySite", "false"),

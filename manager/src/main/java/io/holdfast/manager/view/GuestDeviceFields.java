@@ -5,7 +5,10 @@ import io.holdfast.api.Api;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.manager.problem.Texts;
 
-/** Disk bus, network card and kind of guest, as fields of a VM's hardware in the REST interface and in backups. */
+/**
+ * Disk bus, network card, kind of guest and passthrough devices, as fields of a VM's hardware in the REST interface and
+ * in backups.
+ */
 public final class GuestDeviceFields {
     private GuestDeviceFields() {}
 
@@ -18,7 +21,8 @@ public final class GuestDeviceFields {
                         : present.nicModel(),
                 fields.flag("windows", present.windows()),
                 present.drivers(),
-                fields.flag("secureBoot2023", present.secureBoot2023()));
+                fields.flag("secureBoot2023", present.secureBoot2023()),
+                fields.has("passthrough") ? fields.texts("passthrough") : present.passthrough());
     }
 
     /** Writes the fields that {@link #apply} reads. */
@@ -27,6 +31,7 @@ public final class GuestDeviceFields {
                 .diskBus(Texts.code(devices.diskBus()))
                 .nicModel(Texts.code(devices.nicModel()))
                 .windows(devices.windows())
-                .secureBoot2023(devices.secureBoot2023() ? true : null);
+                .secureBoot2023(devices.secureBoot2023() ? true : null)
+                .passthrough(devices.passthrough().isEmpty() ? null : devices.passthrough());
     }
 }

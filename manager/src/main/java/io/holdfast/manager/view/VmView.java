@@ -101,6 +101,7 @@ public final class VmView {
                 .folder(References.folder(folders.get(), state, vm.folder()))
                 .encryption(EncryptionView.state(vm))
                 .plainOriginals(encryption.plainOriginals(state, vm))
+                .devices(DeviceView.of(state, vm, placement))
                 .replica(vm.onStandby())
                 .recoveryPlan(state.cluster().homeOf(vm) instanceof Home home ? home.name() : "")
                 .shutdown(shutdown(vm.shutdown()))

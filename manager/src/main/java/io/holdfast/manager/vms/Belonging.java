@@ -34,6 +34,7 @@ public enum Belonging {
     SNAPSHOT_PLAN("{0} lacks the original's snapshot plan.", "{0} 没有原虚拟机的快照计划。"),
     SNAPSHOTS("{0} lacks the original's snapshots.", "{0} 没有原虚拟机的快照。"),
     DISCS("{0} lacks the ISOs in the original's drives.", "{0} 没有原虚拟机光驱中的 ISO。"),
+    DEVICES("{0} lacks the original's passthrough devices ({1}).", "{0} 没有原虚拟机的直通设备（{1}）。"),
     SEED("{0} lacks the original's cloud-init data.", "{0} 没有原虚拟机的 cloud-init 数据。"),
     TAGS(
             "{0} lacks the original's tags ({1}). Backup policies and roles for these tags do not cover it.",
@@ -113,6 +114,7 @@ public enum Belonging {
                         .anyMatch(snapshot -> snapshot.vm().equals(vm.id())));
             case DISCS ->
                 oneIf(vm.hardware().disc() != null || vm.hardware().devices().drivers() != null);
+            case DEVICES -> vm.atNextStart().hardware().devices().passthrough().stream();
             case SEED -> oneIf(vm.disks().stream().anyMatch(disk -> disk.id().equals(NewVm.SEED)));
             case TAGS -> vm.tags().stream();
             case NOTES -> oneIf(!vm.notes().isEmpty() || !vm.contact().isEmpty());

@@ -16,6 +16,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.view.DeviceView;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.GuestDeviceFields;
 import io.holdfast.manager.view.TuningFields;
@@ -111,6 +112,9 @@ final class HardwareFields {
                 fields.has("bootDisks") ? fields.texts("bootDisks") : present.bootDisks(),
                 TuningFields.OF_REQUEST.tuning(fields, present.tuning()));
         fields.end();
+        result.devices().passthrough().stream()
+                .filter(label -> !present.devices().passthrough().contains(label))
+                .forEach(label -> DeviceView.label(state, fields.path("passthrough"), label));
         return result;
     }
 

@@ -44,6 +44,7 @@ record MoveTargetRoutes(Directory directory) {
             Message.WAIT_NO_HOST_REACHES_DATASTORE, Phrase.TARGET_LACKS_DATASTORE,
             Message.WAIT_NO_HOST_HAS_NETWORK, Phrase.TARGET_LACKS_NETWORK,
             Message.WAIT_NO_CAPACITY, Phrase.TARGET_LACKS_ROOM,
+            Message.WAIT_NO_DEVICE, Phrase.TARGET_LACKS_DEVICE,
             Message.WAIT_RULES, Phrase.TARGET_AGAINST_RULE);
 
     private record Room(Host host, long freeBytes) {}

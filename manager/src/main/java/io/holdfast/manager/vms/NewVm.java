@@ -265,6 +265,9 @@ public final class NewVm {
         } else {
             hardware = model == null ? HardwareFields.of(fields, state, template.hardware()) : template.hardware();
         }
+        if (template != null && fields.flag("disconnected", false)) {
+            hardware = hardware.withPassthrough(List.of()); // A passed card has no link that could be cut.
+        }
         NewFirmware firmware = new NewFirmware(state, fields, original, template);
         if (firmware.volume(id, name, hardware, disks) instanceof Volume volume) {
             disks.add(volume.asFirmware());

@@ -129,7 +129,8 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
                     made.getVirtioCards() ? GuestDevices.NicModel.VIRTIO : GuestDevices.NicModel.E1000E,
                     before.windows(),
                     before.drivers(),
-                    before.secureBoot2023());
+                    before.secureBoot2023(),
+                    before.passthrough());
             return vm.withDisks(disks).withHardware(vm.hardware().withDevices(after));
         } catch (HostSessions.Refusal refused) {
             throw ProblemException.refused(

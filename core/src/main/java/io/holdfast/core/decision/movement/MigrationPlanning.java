@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.connectivity.Mtus;
+import io.holdfast.core.decision.placement.DeviceStock;
 import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
@@ -390,12 +391,14 @@ public final class MigrationPlanning {
         double cpu = host.cpuUsed();
         double memory = host.memoryUsed();
         int count = host.vmCount();
+        PlanHost stock = DeviceStock.withoutPromised(turn, host, List.of());
         for (VmId id : turn.liveOn(host.id())) {
             Vm vm = turn.vms().get(id);
             if (vm != null && ready.containsKey(id)) {
                 cpu -= HostCapacity.cpuDemand(turn, vm);
                 memory -= HostCapacity.demand(turn, vm);
                 count--;
+                stock = stock.giving(DeviceStock.demand(turn.stored(), vm), -1);
             }
         }
         for (Recovery recovery : turn.recoveries.values()) {
@@ -415,7 +418,8 @@ public final class MigrationPlanning {
                 count,
                 host.loadCores(),
                 host.datastores(),
-                host.networks());
+                host.networks(),
+                stock.devices());
     }
 
     private static Map<HostId, Integer> busy(StepDraft turn) {
@@ -437,6 +441,14 @@ public final class MigrationPlanning {
         HostId from = turn.placement(id).host();
         Host host = turn.host(to);
         Vm vm = turn.vm(id);
+        List<String> devices = DeviceStock.demand(turn.stored(), vm);
+        // The plan counts on the devices of other movers, which may stay.
+        if (!devices.isEmpty()
+                && !room(turn, HostCapacity.capacity(turn, host), new TreeMap<>())
+                        .has(devices)) {
+            wait(turn, move, Waiting.noDevice(devices));
+            return;
+        }
         if (cold(turn, move, targets)) {
             turn.leftForWork(from, id);
             Recoveries.cold(turn, id, to, false);

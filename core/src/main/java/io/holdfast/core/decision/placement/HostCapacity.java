@@ -146,7 +146,10 @@ public final class HostCapacity {
                 count,
                 report.cpuLoadCores(),
                 datastores,
-                networks);
+                networks,
+                host.deviceLabels().isEmpty()
+                        ? Map.of()
+                        : DeviceStock.of(turn, host).free());
     }
 
     /** Cores as declared, or else as the agent reported. */
@@ -166,10 +169,13 @@ public final class HostCapacity {
         return vm.cpu().demand(vm.cpuCores(), turn.settings().cpuOvercommit());
     }
 
-    /** Memory that a VM takes of its host. Huge pages are never shared, so they count against an overcommit in full. */
+    /**
+     * Memory that a VM takes of its host. Huge pages and pages that are pinned for a device are never shared, so they
+     * count against an overcommit in full.
+     */
     public static long demand(StepDraft turn, Vm vm) {
         long bytes = turn.settings().hostMemory().demand(vm);
-        return vm.hardware().tuning().hugePages()
+        return vm.hardware().tuning().hugePages() || vm.hasPassthrough()
                 ? (long) (bytes * Math.max(1, turn.settings().memoryOvercommit()))
                 : bytes;
     }
@@ -337,6 +343,14 @@ public final class HostCapacity {
         }
         List<String> networks = vm.nics().stream().map(Nic::network).toList();
         return new PlanVm(
-                vm.id(), cpuDemand(turn, vm), demand(turn, vm), vm.datastores(), networks, vm.priority(), first, never);
+                vm.id(),
+                cpuDemand(turn, vm),
+                demand(turn, vm),
+                vm.datastores(),
+                networks,
+                vm.priority(),
+                first,
+                never,
+                DeviceStock.demand(turn.stored(), vm));
     }
 }

@@ -33,6 +33,8 @@ public final class LiveTargets {
     /** Nothing bounds the pause at the hand-over, and the guest's reservations would stay behind. */
     private static final Waiting SHARED_DISK = new Waiting(Waiting.Reason.SHARED_DISK, List.of());
 
+    private static final Waiting PASSTHROUGH = new Waiting(Waiting.Reason.PASSTHROUGH, List.of());
+
     private final StepDraft turn;
     private final Map<Demand, List<HostId>> judged = new HashMap<>();
     private @Nullable Map<HostCpu, List<HostId>> hostsByCpu;
@@ -50,8 +52,8 @@ public final class LiveTargets {
         if (demand == null || demand.source().equals(target)) {
             return null; // Its QEMU may have been replaced under the guest.
         }
-        if (vm.sharesDisks()) {
-            return SHARED_DISK;
+        if (neverLive(vm) instanceof Waiting why) {
+            return why;
         }
         if (MachineVersions.lacks(turn.health(target), vm.hardware())
                 || EncryptedVms.bars(turn, vm, target)
@@ -74,6 +76,10 @@ public final class LiveTargets {
         return unread(demand) ? new Waiting(Waiting.Reason.CPU_UNREAD, List.of(turn.name(demand.source()))) : null;
     }
 
+    private static @Nullable Waiting neverLive(Vm vm) {
+        return vm.sharesDisks() ? SHARED_DISK : vm.hasPassthrough() ? PASSTHROUGH : null;
+    }
+
     /** As {@link #whyNot}, without what passes. */
     public @Nullable Waiting whyNever(Vm vm, HostId target) {
         Waiting why = whyNot(vm, target);
@@ -86,7 +92,7 @@ public final class LiveTargets {
         if (demand == null) {
             return new ArrayList<>();
         }
-        if (vm.sharesDisks()) {
+        if (neverLive(vm) != null) {
             return new ArrayList<>(turn.hosts().minus(demand.source()).keySet());
         }
         List<HostId> result = HostCapacity.lackMachine(turn, vm);
@@ -109,13 +115,13 @@ public final class LiveTargets {
     }
 
     /**
-     * Why this guest's CPU or a shared disk lets it leave its host only by a restart; null: it does not. A host that
-     * fits counts also while it is silent or full, so that no passing trouble ends a guest.
+     * Why this guest's CPU, a shared disk or a device lets it leave its host only by a restart; null: it does not. A
+     * host that fits counts also while it is silent or full, so that no passing trouble ends a guest.
      */
     public @Nullable Waiting whyTied(Vm vm) {
         Demand demand = demand(vm);
-        if (demand != null && vm.sharesDisks()) {
-            return SHARED_DISK;
+        if (demand != null && neverLive(vm) instanceof Waiting why) {
+            return why;
         }
         if (demand == null || ClusterCpus.of(turn, demand.source()) == null) {
             return null;

@@ -67,7 +67,7 @@ public final class CpuModelCheck {
                 .sorted(Comparator.comparing(Vm::name))
                 .toList();
         List<Vm> moving = vms.stream()
-                .filter(vm -> vm.ha().liveMigration() && !vm.sharesDisks())
+                .filter(vm -> vm.ha().liveMigration() && !vm.sharesDisks() && !vm.hasPassthrough())
                 .toList();
         Map<String, Boolean> portable = new HashMap<>();
         return new CpuSurvey(

@@ -116,7 +116,8 @@ final class PlayedHost {
                 guests.entrySet().stream()
                         .map(alike -> new GuestCpu.OfGuests(alike.getKey(), alike.getValue()))
                         .toList(),
-                last.hardware().networking());
+                last.hardware().networking(),
+                last.hardware().devices());
     }
 
     void end(VmId vm, long run, EndCause cause) {

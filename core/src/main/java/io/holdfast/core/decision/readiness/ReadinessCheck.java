@@ -47,6 +47,7 @@ public final class ReadinessCheck {
         List<Check> checks = new ArrayList<>(ClusterChecks.of(turn, facts));
         SharedDiskCheck.of(turn).ifPresent(checks::add);
         checks.addAll(EncryptionCheck.of(turn));
+        PassthroughCheck.of(turn).ifPresent(checks::add);
         Map<HostId, FailureAhead> failures = new TreeMap<>();
         for (Host host : turn.hosts().values()) {
             FailureAhead failure = new FailureAhead(turn, facts, host, plans);

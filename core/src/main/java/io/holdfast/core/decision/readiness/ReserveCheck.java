@@ -73,7 +73,13 @@ public final class ReserveCheck {
         Vm now = turn.vm(restart.vm());
         Vm next = now.atNextStart();
         turn.put(next);
-        return next.cpuCores() > now.cpuCores() || HostCapacity.demand(turn, next) > HostCapacity.demand(turn, now);
+        return next.cpuCores() > now.cpuCores()
+                || (next.hasPassthrough()
+                        && !next.hardware()
+                                .devices()
+                                .passthrough()
+                                .equals(now.hardware().devices().passthrough()))
+                || HostCapacity.demand(turn, next) > HostCapacity.demand(turn, now);
     }
 
     /**

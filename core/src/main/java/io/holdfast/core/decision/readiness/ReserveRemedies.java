@@ -70,6 +70,7 @@ final class ReserveRemedies {
         List<List<PlanVm>> choices = new ArrayList<>();
         for (PlanHost from : emptiest) {
             List<PlanVm> vms = plans.vmsOn(List.of(from.id())).stream()
+                    .filter(vm -> vm.devices().isEmpty())
                     .sorted(Comparator.comparingLong(vm -> -vm.memoryBytes()))
                     .limit(CHOICES)
                     .toList();

@@ -87,6 +87,7 @@ public final class Gate {
         return !turn.placement(run.vm()).servingHost().equals(run.host())
                 || DiskWork.underWay(turn, run.vm())
                 || turn.vm(run.vm()).sharesDisks()
+                || turn.vm(run.vm()).hasPassthrough()
                 || !Grants.parks(turn, run.host())
                 || turn.vm(run.vm()).writableDatastores().stream()
                         .anyMatch(datastore -> Grants.graceMillis(turn, run.host(), datastore) > 0);

@@ -5,6 +5,7 @@ import io.holdfast.core.Command;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.decision.placement.DeviceStock;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.Verdict;
@@ -253,7 +254,9 @@ public final class Recoveries {
             return;
         }
         turn.startsSent = turn.startsSent.plus(id, turn.nanos());
-        if (turn.health(placement.host()).connected() && DiskWork.awaitsHome(turn, vm) == null) {
+        if (turn.health(placement.host()).connected()
+                && DiskWork.awaitsHome(turn, vm) == null
+                && !(vm.hasPassthrough() && DeviceStock.unaware(turn.health(placement.host())))) {
             turn.commands.add(new Command.StartVm(
                     recovery.operation(),
                     turn.epoch(),

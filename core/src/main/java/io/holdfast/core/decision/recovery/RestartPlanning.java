@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.decision.placement.DeviceStock;
 import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.HostCapacity;
@@ -412,7 +413,7 @@ public final class RestartPlanning {
         if (HostCapacity.whyNotEligible(turn, host) != null) {
             return new Waiting(Waiting.Reason.NO_HEALTHY_HOST, List.of());
         }
-        PlanHost there = HostCapacity.capacity(turn, host);
+        PlanHost there = DeviceStock.withoutPromised(turn, HostCapacity.capacity(turn, host), vms);
         Waiting later = null;
         List<PlanVm> demands = new ArrayList<>();
         for (Vm vm : vms) {

@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.decision.placement.DeviceStock;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
@@ -160,6 +161,8 @@ final class StartOrder {
                 || HostCapacity.whyNotEligible(turn, host) != null
                 || HostCapacity.tooOld(turn, vm).contains(hostId)
                 || !vm.datastores().stream().allMatch(datastore -> HostCapacity.examined(turn, hostId, datastore))
+                || (vm.hasPassthrough()
+                        && !HostCapacity.capacity(turn, host).has(DeviceStock.demand(turn.stored(), vm)))
                 || SharedVolumes.running(turn, vm) != null
                 || DiskWork.awaitsHome(turn, vm) != null
                 || UnfinishedDisks.why(turn, UnfinishedDisks.volumes(turn), vm) != null) {

@@ -244,6 +244,7 @@ public final class HostReports {
         HostPlanes.networking(turn, host, last, report);
         Degradations.reported(turn, host, report);
         FailingHardware.reported(turn, host, report);
+        UnusableDevices.reported(turn, host, last, report);
         UnsafeMounts.reported(turn, host, report);
         SanMetadata.reported(turn, report);
         if (fresh || FailoverStory.openFor(turn, host) != null) {

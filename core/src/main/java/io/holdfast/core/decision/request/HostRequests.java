@@ -96,7 +96,8 @@ final class HostRequests {
         }
         Host changed = SwitchRequests.keepPortGroups(turn, before, host)
                 .withLeaseSlot(before.leaseSlot())
-                .withQualification(before.qualification());
+                .withQualification(before.qualification())
+                .withDeviceLabels(before.deviceLabels());
         Rejected rejected = Rejected.first(
                 Validation.host(turn, host),
                 InUse.host(turn, before, changed, turn.liveOn(before.id())),

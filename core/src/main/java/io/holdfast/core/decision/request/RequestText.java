@@ -40,6 +40,7 @@ record RequestText(Phrase what, String subject, About about) {
                 of(turn, Phrase.DID_CHANGE_HOST, change.host().id());
             case Request.RemoveHost remove -> of(turn, Phrase.DID_REMOVE_HOST, remove.host());
             case Request.SetBmc set -> of(turn, Phrase.DID_SET_BMC, set.host());
+            case Request.LabelDevices label -> of(turn, Phrase.DID_LABEL_DEVICES, label.host());
             case Request.QualifyHost measured -> of(turn, Phrase.DID_QUALIFY_HOST, measured.host());
             case Request.GrowVm grow -> of(turn, Phrase.DID_CHANGE_VM, grow.vm());
             case Request.GrowthRefused refused -> of(turn, Phrase.DID_CHANGE_VM, refused.vm());

@@ -56,6 +56,9 @@ public final class Requests {
         if (EncryptionGuard.before(turn, request) instanceof Rejected encrypted) {
             return encrypted;
         }
+        if (PassthroughRequests.before(turn, request) instanceof Rejected device) {
+            return device;
+        }
         if (request instanceof Request.Site) {
             return apply(turn, actor, request); // The timeline gets only what it has changed.
         }
@@ -94,6 +97,7 @@ public final class Requests {
             case Request.ChangeHost change -> HostRequests.change(turn, change.host());
             case Request.RemoveHost remove -> HostRequests.remove(turn, actor, remove.host());
             case Request.SetBmc set -> HostRequests.setBmc(turn, set);
+            case Request.LabelDevices label -> PassthroughRequests.label(turn, label);
             case Request.QualifyHost measured -> HostRequests.qualify(turn, measured);
             case Request.GrowVm grow -> TuningRequests.grow(turn, grow);
             case Request.GrowthRefused refused -> TuningRequests.refused(turn, refused);

@@ -109,6 +109,11 @@ final class StartRequests {
         if (busy != null && busy != Message.MOVE_NOT_RUNNING && !onlyRestarts) {
             return busy.asArgument();
         }
+        if (vm.hasPassthrough()
+                && vm.next() == null
+                && GuestRestarts.whyNotChanged(turn, vm, run) instanceof Waiting why) {
+            return text(why);
+        }
         return UnfinishedDisks.why(turn, UnfinishedDisks.volumes(turn), vm) instanceof Waiting why ? text(why) : null;
     }
 

@@ -313,6 +313,7 @@ public final class Validation {
                 policy(vm.ha().policy()),
                 words(vm),
                 TuningRequests.check(vm),
+                PassthroughRequests.check(vm),
                 DeviceRequests.boots(vm) || awaitsDisk
                         ? null
                         : Rejected.reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_DISK),

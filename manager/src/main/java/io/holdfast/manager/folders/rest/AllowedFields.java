@@ -5,13 +5,14 @@ import io.holdfast.manager.folders.Allowed;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.view.DeviceView;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.References;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads which networks and datastores a folder allows. */
+/** Reads which networks, datastores and device labels a folder allows. */
 final class AllowedFields {
     private AllowedFields() {}
 
@@ -30,7 +31,12 @@ final class AllowedFields {
                         present.datastores(),
                         name -> Directory.datastoreIn(state, fields.path("datastores"), name)
                                 .id()
-                                .value()));
+                                .value()),
+                list(
+                        fields,
+                        "deviceLabels",
+                        present.deviceLabels(),
+                        name -> DeviceView.label(state, fields.path("deviceLabels"), name)));
     }
 
     private static @Nullable List<String> list(
