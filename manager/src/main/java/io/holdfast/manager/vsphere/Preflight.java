@@ -111,6 +111,9 @@ final class Preflight {
         if (!vm.off() && !vm.shared().isEmpty()) {
             return VsphereText.SHARED_TEST.of(vm.name());
         }
+        if (!vm.off() && vm.passthrough().preventsSnapshots()) {
+            return VsphereText.PASSTHROUGH_TEST.of(vm.name());
+        }
         for (VsphereData disk : vm.off() ? List.<VsphereData>of() : vm.files().devices()) {
             if (datastore(disk).property("info").number("vmfs", "majorVersion") >= FIRST_VMFS_THAT_LOCKS
                     || disk.text("backing", "diskMode").startsWith("independent")) {

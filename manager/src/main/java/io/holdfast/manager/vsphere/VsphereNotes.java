@@ -63,6 +63,7 @@ record VsphereNotes(VsphereData config, VsphereBoot boot) {
         Set<String> devices = new TreeSet<>();
         Set<String> settings = settings();
         VsphereVm.devices(config).forEach(device -> look(device, notes, devices, settings));
+        notes.addAll(new VspherePassthrough(config).notes());
         if (!devices.isEmpty()) {
             notes.add(VsphereText.DEVICES.of(listed(devices)));
         }
@@ -72,9 +73,12 @@ record VsphereNotes(VsphereData config, VsphereBoot boot) {
         return notes;
     }
 
+    static String label(VsphereData device) {
+        return device.text("deviceInfo", "label").isEmpty() ? device.type() : device.text("deviceInfo", "label");
+    }
+
     private static void look(VsphereData device, List<Words> notes, Set<String> devices, Set<String> settings) {
-        String label =
-                device.text("deviceInfo", "label").isEmpty() ? device.type() : device.text("deviceInfo", "label");
+        String label = label(device);
         if (device.at("macAddress").present()) {
             if (!VsphereVm.plugged(device)) {
                 notes.add(VsphereText.CARD_LEFT_OUT.of(label, device.text("macAddress")));
@@ -86,6 +90,7 @@ record VsphereNotes(VsphereData config, VsphereBoot boot) {
                 && !device.text("backing", "fileName").isEmpty()) {
             notes.add(VsphereText.DISC.of(device.text("backing", "fileName")));
         } else if (!PLAIN_DEVICE.matcher(device.type()).matches()
+                && !VspherePassthrough.staysBehind(device)
                 && !device.type().equals("VirtualTPM")) {
             devices.add(label);
         }

@@ -137,6 +137,18 @@ enum VsphereText {
             "The ISO {0} stays behind. Upload it as an image, and put it into the drive.",
             "ISO {0} 不会导入。请将其作为镜像上传，再放入光驱。"),
     DEVICES("These devices stay behind: {0}.", "以下设备不会导入：{0}。"),
+    PASSTHROUGH(
+            "These passthrough devices stay behind: {0}. Label such devices here, and add them to the VM after the import.",
+            "以下直通设备不会导入：{0}。请在本平台为同类设备设置标签，并在导入后将其添加到虚拟机。"),
+    VGPU(
+            "The vGPU {0} stays behind. Holdfast has no vGPU profiles. A VM can get a whole GPU.",
+            "vGPU {0} 不会导入。Holdfast 不支持 vGPU 配置文件，虚拟机可以使用整块 GPU。"),
+    SRIOV(
+            "{0} ({1}) is an SR-IOV adapter, and becomes a virtual one. You can replace it with a virtual function after the import.",
+            "{0}（{1}）是 SR-IOV 网卡，导入后将变为虚拟网卡。之后可将其替换为虚拟功能（VF）。"),
+    PASSTHROUGH_TEST(
+            "{0} can't be tested while it runs, because vSphere takes no snapshot with a PCI passthrough device. Shut it down first.",
+            "{0} 运行时无法测试，因为 vSphere 不能为带 PCI 直通设备的虚拟机创建快照。请先将其关机。"),
     SETTINGS("These settings stay behind: {0}.", "以下设置不会导入：{0}。"),
     NETWORKS(
             "{0} has adapters in the networks {1}. Name one network here for each adapter.",

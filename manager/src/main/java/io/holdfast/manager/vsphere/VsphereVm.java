@@ -157,6 +157,10 @@ final class VsphereVm {
         return group;
     }
 
+    VspherePassthrough passthrough() {
+        return new VspherePassthrough(config);
+    }
+
     static Stream<VsphereData> devices(VsphereData config) {
         return config.at("hardware").all("device").stream()
                 .sorted(Comparator.comparingLong(device -> device.number("key")));
