@@ -21,6 +21,7 @@ import io.holdfast.cli.drills.DrillCommands;
 import io.holdfast.cli.drills.ForecastCommand;
 import io.holdfast.cli.drills.WhatIfCommand;
 import io.holdfast.cli.folders.FolderCommands;
+import io.holdfast.cli.hosts.DeviceCommands;
 import io.holdfast.cli.hosts.HostCommands;
 import io.holdfast.cli.imports.ImportCommand;
 import io.holdfast.cli.imports.WaveCommands;
@@ -166,6 +167,7 @@ public final class Main {
         commands.put("image", () -> new ImageCommands(root));
         commands.put("import", () -> new ImportCommand(root));
         commands.put("wave", () -> new WaveCommands(root));
+        commands.put("device", () -> new DeviceCommands(root));
         commands.put("cluster", () -> new ClusterCommands(root));
         commands.put("policy", () -> new PolicyCommands(root));
         commands.put("rule", () -> new RuleCommands(root));

@@ -25,6 +25,7 @@ final class VmTrials {
         folders(trials);
         keys(trials);
         encryptedVms(trials);
+        DeviceTrials.add(trials);
     }
 
     private static void volumes(Trials trials) {

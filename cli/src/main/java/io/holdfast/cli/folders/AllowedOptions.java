@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The networks and datastores that a folder allows, as options. */
+/** The networks, datastores and device labels that a folder allows, as options. */
 final class AllowedOptions {
     @Option(
             names = "--networks",
@@ -23,10 +23,20 @@ final class AllowedOptions {
     @Nullable
     List<String> datastores;
 
+    @Option(
+            names = "--device-labels",
+            paramLabel = "LABEL",
+            split = ",",
+            description =
+                    "The only passthrough devices that its VMs may get; or none, or all. Where networks are limited, name each")
+    @Nullable
+    List<String> deviceLabels;
+
     /** Adds those that are given to a body. */
     void put(ObjectNode body) {
         put(body, "networks", networks);
         put(body, "datastores", datastores);
+        put(body, "deviceLabels", deviceLabels);
     }
 
     private static void put(ObjectNode body, String field, @Nullable List<String> typed) {

@@ -7,7 +7,9 @@ public final class LiveMigration {
     private LiveMigration() {}
 
     public static boolean allowed(Api.Vm vm) {
-        return vm.liveMigration() && vm.disks().stream().noneMatch(LiveMigration::shared);
+        return vm.liveMigration()
+                && vm.devices().isEmpty()
+                && vm.disks().stream().noneMatch(LiveMigration::shared);
     }
 
     static boolean shared(Api.Disk disk) {

@@ -190,6 +190,22 @@ final class VmDetails {
             session.terminal().line("");
             nics.print(session.terminal(), "");
         }
+        if (!vm.devices().isEmpty()) {
+            printPassthrough(session, vm);
+        }
+    }
+
+    private static void printPassthrough(Session session, Api.Vm vm) {
+        Table table = session.table("deviceLabel", "address", "device", "mac");
+        for (Api.VmDevice device : vm.devices()) {
+            table.row(
+                    View.value(device.label()),
+                    View.value(device.address()),
+                    View.value(device.name()),
+                    View.value(device.mac()));
+        }
+        session.terminal().line("");
+        table.print(session.terminal(), "");
     }
 
     /** After a change: what the running guest does not have yet. */
@@ -253,7 +269,8 @@ final class VmDetails {
         return !hardware.hasDiskBus()
                 ? ""
                 : hardware.diskBus() + ", " + hardware.nicModel() + (hardware.windows() ? ", Windows" : "")
-                        + (hardware.secureBoot2023() ? ", Secure Boot 2023" : "");
+                        + (hardware.secureBoot2023() ? ", Secure Boot 2023" : "")
+                        + (hardware.passthrough().isEmpty() ? "" : ", " + String.join(" + ", hardware.passthrough()));
     }
 
     private static String order(Api.Hardware hardware) {

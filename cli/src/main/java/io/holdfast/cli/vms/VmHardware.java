@@ -67,6 +67,14 @@ public final class VmHardware extends VmTuning {
     @Nullable
     Boolean secureBoot2023;
 
+    @Option(
+            names = "--device",
+            paramLabel = "LABEL",
+            split = ",",
+            description = "All its passthrough devices, or none. Repeat a label for two; see device labels")
+    @Nullable
+    List<String> passthrough;
+
     public Api.HardwareChange given() {
         return new Api.HardwareChange()
                 .diskBus(diskBus)
@@ -74,6 +82,7 @@ public final class VmHardware extends VmTuning {
                 .windows(windows)
                 .secureBoot2023(secureBoot2023)
                 .tuning(Given.object(tuning()))
+                .passthrough(List.of("none").equals(passthrough) ? List.of() : passthrough)
                 .tpm(tpm)
                 .bootOrder(bootOrder)
                 .bootDisks(

@@ -12,6 +12,12 @@ class LiveMigrationTest {
     }
 
     @Test
+    void aPassthroughDeviceRulesItOut() {
+        assertThat(LiveMigration.allowed(with(new Api.Disk()).devices(List.of(new Api.VmDevice().label("gpu")))))
+                .isFalse();
+    }
+
+    @Test
     void aSharedDiskRulesItOutAndTheDiskOfAnOlderManagerDoesNot() {
         assertThat(LiveMigration.allowed(with(new Api.Disk().sharing("multi-writer"))))
                 .isFalse();
