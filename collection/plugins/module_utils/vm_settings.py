@@ -51,6 +51,7 @@ SETTINGS = {
     "tpm": Setting("hardware.tpm", "bool"),
     "windows": Setting("hardware.windows", "bool"),
     "boot_order": Setting("hardware.bootOrder", "list", ("disk", "cdrom", "network")),
+    "devices": Setting("hardware.passthrough", "list"),
     "priority": Setting("priority", choices=("highest", "high", "medium", "low", "lowest", "never")),
     "nested_virtualization": Setting("nestedVirtualization", "bool"),
     "cpu_shares": Setting("cpuShares", "int"),
@@ -103,6 +104,8 @@ def changes(task: Task, vm: Json) -> Json:
 def _comparable(name: str, present: Any, wanted: Any, vm: Json) -> tuple[Any, Any]:
     if name == "tags":
         return sorted(set(present or [])), sorted(set(wanted))
+    if name == "devices":
+        return sorted(present or []), sorted(wanted)
     if name == "display_name":
         return present, wanted or vm["name"]
     if name == "folder":

@@ -40,6 +40,7 @@ options:
   tpm: {description: It has a TPM 2.0., type: bool}
   windows: {description: Its hardware suits Windows., type: bool}
   boot_order: {description: What the firmware tries., type: list, elements: str, choices: [disk, cdrom, network]}
+  devices: {description: "The label of each passthrough device, from its next start on.", type: list, elements: str}
   priority:
     description: Order of restart after a failure.
     type: str

@@ -27,9 +27,10 @@ class AnsibleTest {
     }
 
     @Test
-    void aNewVmIsEncryptedAndAPlainOneDoesNotPassAsSuch(@TempDir Path folder) throws Exception {
+    void aNewVmGetsEncryptionAndDevicesAndAPlainOneDoesNotPassAsEncrypted(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
             rig.allowEncryption();
+            rig.labelDevices();
             rig.send(
                     "POST",
                     "/vms",
@@ -39,10 +40,12 @@ class AnsibleTest {
                       gather_facts: false
                       tasks:
                         - holdfast.cluster.vm:
-                            {name: a, cpu_cores: 1, memory_mib: 128, encrypted: true, disks: [{datastore: store, size_gib: 1}]}
+                            {name: a, cpu_cores: 1, memory_mib: 128, encrypted: true, devices: [trading, gpu],
+                             disks: [{datastore: store, size_gib: 1}]}
                         - holdfast.cluster.vm: {name: plain, encrypted: true}
                     """).fails();
             assertThat(said).contains("holdfast vm encrypt plain");
+            assertThat(rig.vm("a", "/devices/1/label")).isEqualTo("trading");
             assertThat(rig.vm("a", "/encryption")).isEqualTo("full");
         }
     }

@@ -115,6 +115,17 @@ final class AutomationRig implements AutoCloseable {
         return RolesTest.sessionOf(manager, name);
     }
 
+    /** Gives host1 a device with the label gpu, and one with the label trading. */
+    void labelDevices() {
+        DeviceTrials.equip(cluster.host("host1"));
+        until(() -> !get("/devices").path("items").isEmpty());
+        Map.of("gpu", DeviceTrials.GPU, "trading", DeviceTrials.FUNCTION)
+                .forEach((label, address) -> send(
+                        "POST",
+                        "/hosts/host1/actions/label-devices",
+                        "{'label': '%s', 'addresses': ['%s']}".formatted(label, address)));
+    }
+
     void allowEncryption() {
         String key = send("POST", "/encryption/recovery-key", null)
                 .path("recoveryKey")

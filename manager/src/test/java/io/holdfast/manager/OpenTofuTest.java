@@ -33,6 +33,22 @@ class OpenTofuTest {
     }
 
     @Test
+    void devicesKeepTheirWrittenOrderAndAnEmptyListRemovesThem(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            rig.labelDevices();
+            String example = AutomationRig.example("passthrough", "hcl", 0);
+            Tofu tofu = new Tofu(rig).write(example);
+            tofu.apply().succeeds();
+            assertThat(rig.vm("quotes", "/devices/1/label")).isEqualTo("trading");
+            tofu.plansNothing();
+
+            tofu.write(example.replaceAll("\\[.*]", "[]"));
+            assertThat(tofu.apply().succeeds()).contains("waits for the next start");
+            tofu.plansNothing();
+        }
+    }
+
+    @Test
     void anEncryptedSharedVolumeIsGivenToTwoVmsAndNoImportedVmOwnsIt(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
             rig.allowEncryption();

@@ -105,7 +105,8 @@ record VmResource(Connection manager) implements Resource {
         ObjectNode planned = change.planned();
         String path = path(planned);
         VmNics.requireNetworks(manager, change);
-        ObjectNode settings = VmSchema.VM.changes(planned, change.prior());
+        ObjectNode settings = VmSchema.VM.changes(
+                planned, VmDevices.orderedAs(planned, change.prior().deepCopy()));
         if (!settings.isEmpty()) {
             warn(change, new Api.Vm(manager.send("PATCH", path, settings)));
         }
@@ -348,7 +349,7 @@ record VmResource(Connection manager) implements Resource {
         Drift.note(known, state, "cluster", "tpm", "encrypted");
         new DiskStates(manager, vm, volumes).write(known, state);
         state.set("nic", VmNics.state(vm, known));
-        return withEmptyDisplayName(state, known);
+        return withEmptyDisplayName(VmDevices.orderedAs(known, state), known);
     }
 
     /** The manager answers with the name where there is no display name. */

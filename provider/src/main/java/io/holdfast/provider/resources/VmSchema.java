@@ -98,6 +98,9 @@ final class VmSchema {
                             .oneOf("virtio", "e1000e")
                             .kept()
                             .at("/hardware/nicModel"),
+                    list("devices", "The label of each passthrough device, from its next start on.")
+                            .kept()
+                            .at("/hardware/passthrough"),
                     text("cdrom", "The name or id of the image in its drive; empty: none.")
                             .kept(),
                     number("cpu_shares", "Its weight against the other VMs of a busy host.")
