@@ -55,6 +55,21 @@ function performance() {
 const answers = {
   "/hosts/{host}/performance": performance(),
   "/vms/{vm}/performance": performance(),
+  "/devices": {
+    items: [
+      {
+        address: "0000:3b:00.0",
+        name: "NVIDIA Tesla T4",
+        vendorId: "10de",
+        productId: "1eb8",
+        iommuGroup: "41",
+        label: "gpu",
+        state: "in-use",
+        vmName: "billing",
+      },
+    ],
+  },
+  "/device-labels": { items: [{ name: "gpu", total: 3, free: 2, hostCount: 3 }] },
   "/encryption": {
     state: "ready",
     recoveryKeyId: "5c1e07a94b3d",

@@ -21,8 +21,9 @@ export const elsewhere = {
   ...Object.fromEntries(
     namedIn(join(trialFolder, "encryption.mjs"))
       .filter((call) => call.includes("/encrypt"))
-      .map((call) => [call, "needs a key server: EncryptionButtonsTest"]),
+      .map((call) => [call, "needs a key server: MoreButtonsTest"]),
   ),
+  "deviceActions POST /hosts/{host}/actions/label-devices": "needs devices: MoreButtonsTest",
   "SwitchOverButton POST /management/switch-over": "needs a pair: PairConsoleTest",
   "IsolationDialog POST /hosts/{host}/confirm-isolation": "needs a dead host: hostActions.test.tsx",
   "Unverified POST /vms/{vm}/actions/accept": "needs a restored manager: Unverified.test.tsx",

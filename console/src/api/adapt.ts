@@ -223,6 +223,7 @@ export function adaptVm(source: Schemas["Vm"]): Vm {
     isSuspended: source.suspended === true && source.state === "stopped",
     encryption: source.encryption === "none" ? undefined : source.encryption,
     sharesDisks: source.disks.some(({ sharing = "none" }) => sharing !== "none"),
+    hasPassthrough: !!source.devices?.length,
     hasFenceOrder: source.fence !== undefined,
     since: instant(source.since),
   };

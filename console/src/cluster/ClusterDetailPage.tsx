@@ -18,6 +18,7 @@ import { HostTable } from "../hosts/HostTable";
 import { useFormats } from "../i18n/format";
 import type { Cluster } from "../model/types";
 import { useNetworksOf } from "../network/networks";
+import { DeviceLabels } from "../passthrough/DeviceLabels";
 import { ClusterPower } from "../readiness/ClusterPower";
 import { lightOf } from "../readiness/lights";
 import { Space } from "../storage/Space";
@@ -56,6 +57,7 @@ export function ClusterDetailPage() {
         { key: "rules", label: words.t("clusterPage.rules"), children: <RulesOf cluster={id} /> },
         { key: "ha", label: words.t("clusterPage.ha"), children: <ClusterHa cluster={cluster} raw={raw} /> },
         { key: "cpu", label: words.t("clusterCpu.tab"), children: <ClusterCpu cluster={cluster} /> },
+        { key: "devices", label: words.t("passthrough.tab"), children: <DeviceLabels cluster={id} /> },
         eventsTab(words, "cluster", id),
         { key: "settings", label: words.t("thing.settings"), children: <ClusterSettings raw={raw} /> },
       ]}

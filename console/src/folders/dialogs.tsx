@@ -7,6 +7,7 @@ import { useLive } from "../api/store";
 import { FormDialog } from "../common/FormDialog";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
+import { useDeviceLabels } from "../passthrough/labels";
 import { FolderSelect } from "./FolderSelect";
 import { changeFolder, createFolder, type Folder, moveVm } from "./folders";
 import { limits } from "./quota";
@@ -129,32 +130,41 @@ export function SetAllowed({ things: [folder], onClose }: Of<Folder>) {
   const { t } = useWords();
   const { clusters } = useLive();
   const stores = useLiveDatastores();
+  const labels = useDeviceLabels(folder?.cluster.id).data;
   if (!folder) return null;
   const options = {
     networks: (clusters.find(({ id }) => id === folder.cluster.id)?.networks ?? []).map((value) => ({ value })),
     datastores: stores
       .filter(({ cluster }) => cluster.id === folder.cluster.id)
       .map(({ id, name }) => ({ value: id, label: name })),
+    deviceLabels: labels?.map(({ name }) => ({ value: name })),
   };
   const initial = {
     networks: folder.allowed?.networks ?? undefined,
     datastores: folder.allowed?.datastores ?? undefined,
+    deviceLabels: folder.allowed?.deviceLabels ?? undefined,
   };
   // An emptied list allows all. One that was empty already allows none, and stays so.
   const listed = (chosen?: string[], before?: string[]) => (chosen?.length || before?.length === 0 ? chosen : null);
-  const send = ({ networks, datastores }: typeof initial) =>
+  const send = ({ networks, datastores, deviceLabels }: typeof initial) =>
     changeFolder(folder, {
-      allowed: { networks: listed(networks, initial.networks), datastores: listed(datastores, initial.datastores) },
+      allowed: {
+        networks: listed(networks, initial.networks),
+        datastores: listed(datastores, initial.datastores),
+        deviceLabels: listed(deviceLabels, initial.deviceLabels),
+      },
     });
   return (
     <Ask label={t("folders.setAllowed")} subject={folder.path} initial={initial} send={send} onClose={onClose}>
       <p className="muted folder-hint">{t("folders.allowedHint")}</p>
-      {(["networks", "datastores"] as const).map((key) => (
+      {(["networks", "datastores", "deviceLabels"] as const).map((key) => (
         <Form.Item key={key} name={key} label={t(`folders.${key}`)}>
           <Select
             mode="multiple"
             options={options[key]}
-            placeholder={initial[key]?.length === 0 ? "–" : t("folders.all")}
+            placeholder={
+              initial[key]?.length === 0 ? "–" : t(key === "deviceLabels" ? "folders.allLabels" : "folders.all")
+            }
           />
         </Form.Item>
       ))}

@@ -12,6 +12,7 @@ import { auditTabs, eventsTab, vmsTab } from "../common/thingTabs";
 import { useThing } from "../common/useThing";
 import { useWords } from "../common/Words";
 import { hostWord } from "../model/cluster";
+import { HostDevices } from "../passthrough/HostDevices";
 import { Charts } from "../performance/Charts";
 import { HostNotes } from "./HostNotes";
 import { HostResources, HostSettings, HostSummary } from "./HostTabs";
@@ -43,6 +44,7 @@ export function HostPage() {
         vmsTab(words, { host: host.id }),
         { key: "charts", label: words.t("thing.charts"), children: <Charts host={host.name} /> },
         { key: "resources", label: words.t("hostPage.resources"), children: <HostResources {...shown} /> },
+        { key: "devices", label: words.t("passthrough.tab"), children: <HostDevices key={host.id} host={host} /> },
         { key: "measurements", label: words.t("qualify.tab"), children: <Measurements raw={raw} /> },
         eventsTab(words, "host", host.id),
         ...auditTabs(words, host.id),

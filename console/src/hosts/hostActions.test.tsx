@@ -18,10 +18,14 @@ const answer = (data: object) => ({ data, response: new Response() }) as never;
 const fate = (name: string) => document.querySelector(`[data-fate="${name}"] strong`)?.textContent;
 
 it.each([
-  ["maintenance", MaintenanceDialog, { migrate: "web", cold: "dongle" }],
-  ["a reboot", RebootDialog, { freeze: "web, dongle" }],
+  ["maintenance", MaintenanceDialog, { migrate: "web", cold: "dongle", blocks: "cad" }],
+  ["a reboot", RebootDialog, { freeze: "web, dongle, cad" }],
 ])("%s names what becomes of each VM", async (_, Dialog, fates) => {
-  const items = [apiVm("web", "host2"), apiVm("dongle", "host2", { liveMigration: false })];
+  const items = [
+    apiVm("web", "host2"),
+    apiVm("dongle", "host2", { liveMigration: false }),
+    apiVm("cad", "host2", { devices: [{ label: "gpu" }] }),
+  ];
   vi.spyOn(client, "GET").mockResolvedValue(answer({ id: host.clusterId, shutdownPolicy: "conditional", items }));
   await show(<Dialog things={[host]} onClose={() => {}} />);
   await screen.findByText(/dongle/);

@@ -8,6 +8,7 @@ import { encryptionEn } from "./encryptionTexts";
 import { frameEn } from "./frameTexts";
 import { listEn } from "./listTexts";
 import { networksEn, policyEn } from "./networkTexts";
+import { passthroughEn } from "./passthroughTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
 import { restartEn } from "./restartTexts";
@@ -276,6 +277,7 @@ export const en = {
   ...vmPageEn,
   suspend: suspendEn,
   encryption: encryptionEn,
+  passthrough: passthroughEn,
   ...adminEn,
   ...frameEn,
   shutdown: shutdownEn,

@@ -92,6 +92,8 @@ export const hostEn = {
     noVms: "No virtual machine runs there.",
     stay: "These stay, and no others come:",
     migrate: "These migrate to other hosts while they run, and come back afterwards:",
+    blocks:
+      "These have a passthrough device or a shared disk. The work waits until you shut them down, or migrate them cold:",
     cold: "These cannot migrate while they run. They are shut down, and started on another host:",
     failover: "These are shut down, and started on other hosts:",
     freeze: "These are shut down, and stay off until the host has booted:",
@@ -263,6 +265,7 @@ export const hostZh: typeof hostEn = {
     noVms: "其上没有虚拟机在运行。",
     stay: "以下虚拟机保持不动，且不再接收新的虚拟机：",
     migrate: "以下虚拟机将热迁移到其他主机，结束后迁回：",
+    blocks: "以下虚拟机带有直通设备或共享磁盘。操作将等待您将其关机或冷迁移：",
     cold: "以下虚拟机无法热迁移，将先关机，再在其他主机上启动：",
     failover: "以下虚拟机将先关机，再在其他主机上启动：",
     freeze: "以下虚拟机将关机，直到此主机重新开机后才会启动：",

@@ -9,6 +9,7 @@ import { encryptionZh } from "./encryptionTexts";
 import { frameZh } from "./frameTexts";
 import { listZh } from "./listTexts";
 import { networksZh, policyZh } from "./networkTexts";
+import { passthroughZh } from "./passthroughTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
 import { restartZh } from "./restartTexts";
@@ -275,6 +276,7 @@ export const zh: Texts = {
   ...vmPageZh,
   suspend: suspendZh,
   encryption: encryptionZh,
+  passthrough: passthroughZh,
   ...adminZh,
   ...frameZh,
   shutdown: shutdownZh,

@@ -116,6 +116,7 @@ export interface Vm {
   /** Left out: none of its disks is encrypted. */
   encryption?: "partial" | "full";
   sharesDisks?: boolean;
+  hasPassthrough?: boolean;
   isReplica?: boolean;
   /** The plan that replicates it. */
   recoveryPlan?: string;

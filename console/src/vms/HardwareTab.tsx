@@ -4,6 +4,7 @@ import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
+import { VmDevices } from "../passthrough/VmDevices";
 import { Cards } from "./Cards";
 import { Disks } from "./Disks";
 import { Drives } from "./Drives";
@@ -58,6 +59,7 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
       </div>
       <Disks vm={detail} may={may} />
       <Cards vm={detail} may={may} />
+      <VmDevices vm={detail} may={may} />
       <div className="panels">
         {hardware?.tuning ? <TuningForm vm={detail} may={may} tuning={hardware.tuning} /> : null}
         {detail.limits ? <LimitsForm vm={detail} may={may} limits={detail.limits} /> : null}

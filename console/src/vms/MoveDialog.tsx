@@ -4,11 +4,12 @@ import { client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
 import { HostChoice, useHostChoice } from "./HostChoice";
+import { againstLiveMigration } from "./restrictions";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
 export function MoveDialog({ things: vms, onClose }: DialogProps<Vm>) {
   const words = useWords();
-  const isOnlyCold = vms.every((vm) => vm.sharesDisks);
+  const isOnlyCold = vms.every(againstLiveMigration);
   const [isCold, setCold] = useState(isOnlyCold);
   const choice = useHostChoice(vms, isCold ? "cold" : "live", async (vm, search, signal) => {
     const query = { live: !isCold, search };
@@ -33,7 +34,7 @@ export function MoveDialog({ things: vms, onClose }: DialogProps<Vm>) {
     >
       <p>
         {words.t("vmMove.here", { hosts: [...new Set(vms.map((vm) => vm.hostName))].join(", ") })}{" "}
-        {vms.some((vm) => vm.sharesDisks) ? `${words.t("sharedDisk.onlyCold")} ` : null}
+        {[...new Set(vms.map(againstLiveMigration))].map((why) => why && `${words.t(why)} `)}
         {words.t(isCold ? "vmMove.coldMeans" : "vmMove.liveMeans")}
       </p>
       <HostChoice of={choice} texts="vmMove" />

@@ -4,6 +4,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
 import { DisplayNameField } from "./DisplayNameField";
+import { againstSavedMemory } from "./restrictions";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
 interface Labels {
@@ -27,7 +28,7 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
   const words = useWords();
   const formats = useFormats();
   const runs = props.things.some(({ state }) => state === "running");
-  const isEncrypted = props.things.some(({ encryption }) => encryption);
+  const noMemory = props.things.map(againstSavedMemory).find(Boolean);
   return (
     <VmDialog<Vm, Labels & { memory?: boolean }>
       {...props}
@@ -44,9 +45,9 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
       <Form.Item
         name="memory"
         valuePropName="checked"
-        extra={words.t(isEncrypted ? "encryption.noMemory" : runs ? "suspend.includeMeans" : "suspend.includeOff")}
+        extra={words.t(noMemory ?? (runs ? "suspend.includeMeans" : "suspend.includeOff"))}
       >
-        <Checkbox disabled={!runs || isEncrypted}>{words.t("suspend.include")}</Checkbox>
+        <Checkbox disabled={!runs || !!noMemory}>{words.t("suspend.include")}</Checkbox>
       </Form.Item>
     </VmDialog>
   );

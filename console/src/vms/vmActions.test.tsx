@@ -106,3 +106,12 @@ it("a VM with a shared disk is offered no copy", async () => {
   for (const key of ["snapshot", "suspend", "backUp", "clone"])
     expect(document.querySelector<HTMLButtonElement>(`[data-action="${key}"]`)?.disabled, key).toBe(true);
 });
+
+it("a VM with a passthrough device is offered a snapshot, but no suspend", async () => {
+  signIn("operator");
+  await show(
+    <ActionBar actions={asButtons} things={[adaptVm(apiVm("cad", "host1", { devices: [{ label: "gpu" }] }))]} />,
+  );
+  const isDisabled = (key: string) => document.querySelector<HTMLButtonElement>(`[data-action="${key}"]`)?.disabled;
+  expect(["snapshot", "suspend"].map(isDisabled)).toEqual([false, true]);
+});

@@ -30,6 +30,7 @@ import { i18next } from "../i18n";
 import type { Vm } from "../model/types";
 import { bulkActions } from "./bulkActions";
 import { warned } from "./reserveWarning";
+import { againstLiveMigration, againstSavedMemory } from "./restrictions";
 import { mayChange, mayPlace, mayUse } from "./rights";
 
 const namesShown = 10;
@@ -176,10 +177,10 @@ export const vmActions: Action<Vm>[] = [
     group: "power",
     isForMany: true,
     isShown: mayUse,
-    whyNot: (vm, words) =>
-      vm.encryption
-        ? words.t("encryption.noMemory")
-        : (unshared(vm, words) ?? needs(isRunning, "notRunning")(vm, words)),
+    whyNot: (vm, words) => {
+      const why = againstSavedMemory(vm);
+      return why ? words.t(why) : needs(isRunning, "notRunning")(vm, words);
+    },
     ask: asks("suspend", "suspend"),
     run: async (vm) => unwrap("suspend", await client.POST("/vms/{vm}/actions/suspend", at(vm))),
   },
@@ -233,7 +234,7 @@ export const vmActions: Action<Vm>[] = [
     ...named("move"),
     icon: <SwapOutlined />,
     group: "move",
-    isPrimary: (vm) => isRunning(vm) && !vm.sharesDisks,
+    isPrimary: (vm) => isRunning(vm) && !againstLiveMigration(vm),
     isForMany: true,
     isShown: mayPlace,
     whyNot: needs(isRunning, "moveOff"),

@@ -28,7 +28,7 @@ async function makeFolders(person, manager) {
   await person.picture("folder-allowed");
   await person.submit(change);
   const test = await manager.get(`/folders/${other.id}`);
-  assert.deepEqual(test.allowed, { networks: null, datastores: [datastore.id] });
+  assert.deepEqual(test.allowed, { networks: null, datastores: [datastore.id], deviceLabels: null });
   await manager.patch(`/folders/${other.id}`, { allowed: { datastores: null } });
   assert.deepEqual([test.path, test.quota.vms, test.quota.memoryBytes], ["/网上 商店/Test", 2, 512 << 20]);
   return { shop, test };

@@ -27,6 +27,8 @@ case $1 in
     [ "$1" = agent ] || AGENT=("${AGENT[@]:0:${#AGENT[@]}-1}" --keeper "${AGENT[-1]}")
     # The bundle names its files without a folder.
     cd /etc/holdfast || exit
+    # No lab may take a device of this machine. A test can invent some there.
+    export HOLDFAST_DEVICE_SYSFS=/run/lab/devices
     log=/run/lab/hosts/$(hostname)/agent.log
     while :; do
       "${AGENT[@]}" >>"$log" 2>&1

@@ -1,0 +1,14 @@
+import type { Vm } from "../model/types";
+
+// What a VM's hardware rules out, as the key of the text that says so.
+
+export function againstLiveMigration(vm: Vm): string | undefined {
+  if (vm.sharesDisks) return "sharedDisk.onlyCold";
+  return vm.hasPassthrough ? "passthrough.onlyCold" : undefined;
+}
+
+export function againstSavedMemory(vm: Vm): string | undefined {
+  if (vm.encryption) return "encryption.noMemory";
+  if (vm.sharesDisks) return "sharedDisk.notWith";
+  return vm.hasPassthrough ? "passthrough.noMemory" : undefined;
+}
