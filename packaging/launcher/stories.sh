@@ -52,7 +52,7 @@ story_of() {
 
 # All that stories need and that only computes. It is done before the first of them, so that each has the machine to itself.
 prepare_stories() {
-  require_packages agent manager management lab installation console test stories ansible outlets service peers
+  require_packages agent manager management lab installation console test stories ansible outlets service peers encryption
   build_console
   aside agent train agent
   train manager
