@@ -24,10 +24,9 @@ final class FirmwareStory {
     private static final String SMALL = " --cpu 1 --memory 128MiB";
 
     private final WalkSite site;
-    private final boolean encrypted;
+    private String encryption = "none";
 
-    FirmwareStory(WalkSite site, boolean encrypted) {
-        this.encrypted = encrypted;
+    FirmwareStory(WalkSite site) {
         this.site = site;
     }
 
@@ -39,7 +38,7 @@ final class FirmwareStory {
         @Option(names = "--storage", defaultValue = "directory", description = "directory (default), ceph or san")
         String storage = "";
 
-        @Option(names = "--encrypted", description = "the VM is encrypted, and so must each copy of it be")
+        @Option(names = "--encrypted", description = "encrypt the VM after its first boot; its copies must stay so")
         boolean encrypted;
 
         @Option(names = "--keep", description = "keep the lab's folder (logs, disks) at the end")
@@ -61,7 +60,7 @@ final class FirmwareStory {
                 WalkSite site =
                         chosen == Site.Storage.SAN ? SanWalkSite.build(progress) : WalkSite.build(chosen, 2, progress);
                 try {
-                    new FirmwareStory(site, encrypted).tell(progress);
+                    new FirmwareStory(site).tell(progress, encrypted);
                 } finally {
                     site.keepLogs();
                 }
@@ -70,9 +69,12 @@ final class FirmwareStory {
         }
     }
 
-    void tell(Progress progress) {
+    void tell(Progress progress, boolean encrypt) {
         Cluster.step(progress, "Windows 11", _ -> windows());
         Cluster.step(progress, "first boot", _ -> firstBoot());
+        if (encrypt) {
+            Cluster.step(progress, "encryption", _ -> encrypt());
+        }
         Cluster.step(progress, "disk moves", _ -> diskMoves());
         Cluster.step(progress, "snapshot and live move", _ -> snapshotAndMove());
         Cluster.step(progress, "power cut", _ -> powerCut());
@@ -95,15 +97,20 @@ final class FirmwareStory {
         Path folder = site.folder().resolve("firmware");
         Shell.run("bash", Programs.here().home().resolve(MAKER).toString(), folder.toString());
         site.type("image upload " + folder.resolve("disk.raw") + " --name counter --datastore " + ONE);
-        if (encrypted) {
-            site.type("encryption create-recovery-key --output " + EncryptionStory.RECOVERY_KEY);
-            site.type("encryption confirm-recovery-key --file " + EncryptionStory.RECOVERY_KEY);
-        }
-        site.type("vm create a --image counter --firmware uefi --tpm --disk-bus virtio-blk" + SMALL
-                + (encrypted ? " --encrypted" : ""));
+        site.type("vm create a --image counter --firmware uefi --tpm --disk-bus virtio-blk" + SMALL);
         start("a");
         sees("a", 0, 0);
         return count("a", 1);
+    }
+
+    private String encrypt() {
+        site.type("encryption create-recovery-key --output " + EncryptionStory.RECOVERY_KEY);
+        site.type("encryption confirm-recovery-key --file " + EncryptionStory.RECOVERY_KEY);
+        stop("a");
+        site.type("vm encrypt a");
+        encryption = "full";
+        start("a");
+        return sees("a", 1, 1);
     }
 
     private String diskMoves() {
@@ -236,9 +243,7 @@ final class FirmwareStory {
                 site.patienceMillis() * 2,
                 () -> vm + " does not say '" + wanted + "', but "
                         + said(vm).stream().distinct().toList());
-        SanTrials.require(
-                site.client().get("/vms/" + vm).path("encryption").asText().equals(encrypted ? "full" : "none"),
-                vm + " has changed its encryption");
+        SanTrials.require(site.client().vm(vm).encryption().equals(encryption), vm + " has changed its encryption");
         return vm + " sees " + wanted;
     }
 
