@@ -220,9 +220,10 @@ final class EncryptionStory {
     }
 
     private String restartManager() {
-        lab.hosts().getFirst().powerOn();
+
         type("vm start " + secret.vm());
         cluster.awaitState(secret.vm(), "running");
+        lab.hosts().getFirst().powerOn();
         long killed = lab.manager().kill();
         cluster.startManager();
         until(this::warnsOfLockedKeys, "locked keys raise no alarm");
@@ -230,6 +231,8 @@ final class EncryptionStory {
         until(() -> !warnsOfLockedKeys(), "the recovery key does not end the alarm");
         until(cluster::well, "a host does not come back");
         cluster.liftHolds();
+        cluster.awaitRenewals();
+        secret.awaitLaterBoot();
         cluster.move(secret.vm(), lab.hosts().getFirst().name());
         secret.awaitLaterBoot();
         require(lab.qemus().startsAfter(secret.vm(), killed).isEmpty(), "the guest was ended");
