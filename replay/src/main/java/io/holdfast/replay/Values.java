@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.holdfast.core.passthrough.HostDevice;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -14,6 +15,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,6 +64,11 @@ final class Values {
 
     private final Secrets secrets = new Secrets();
 
+    /** Each report repeats the devices of its host, which may be hundreds. A repeated list is written as its number. */
+    private final IdentityHashMap<Object, Integer> writtenDevices = new IdentityHashMap<>();
+
+    private final List<Object> readDevices = new ArrayList<>();
+
     void write(JsonGenerator out, Record value) throws IOException {
         write(out, value, value.getClass(), false);
     }
@@ -82,6 +89,9 @@ final class Values {
                 }
                 out.writeEndArray();
             }
+            case List<?> all
+            when isDevices(all) && writtenDevices.putIfAbsent(all, writtenDevices.size()) instanceof Integer known ->
+                out.writeNumber(known);
             case Collection<?> all -> {
                 out.writeStartArray();
                 Type element = argument(type, 0);
@@ -92,6 +102,10 @@ final class Values {
             }
             default -> writeRecord(out, value, raw(type).isInterface());
         }
+    }
+
+    private static boolean isDevices(List<?> all) {
+        return !all.isEmpty() && all.getFirst() instanceof HostDevice;
     }
 
     private void writeRecord(JsonGenerator out, Object value, boolean named) throws IOException {
@@ -110,11 +124,11 @@ final class Values {
     }
 
     /** Reads the value that begins with the parser's present token. */
-    static <T> T read(JsonParser in, Class<T> type) throws IOException {
+    <T> T read(JsonParser in, Class<T> type) throws IOException {
         return type.cast(readRecord(in, type));
     }
 
-    private static @Nullable Object value(JsonParser in, Type type) throws IOException {
+    private @Nullable Object value(JsonParser in, Type type) throws IOException {
         Class<?> raw = raw(type);
         if (in.currentToken() == JsonToken.VALUE_NULL) {
             return null;
@@ -148,7 +162,7 @@ final class Values {
     @SuppressWarnings("unchecked") // The core sorts only what has a natural order.
     private static final Comparator<Object> NATURAL = (one, other) -> ((Comparable<Object>) one).compareTo(other);
 
-    private static Object map(JsonParser in, Type type) throws IOException {
+    private Object map(JsonParser in, Type type) throws IOException {
         Map<Object, Object> map = new LinkedHashMap<>();
         while (more(in)) {
             Object key = requireNonNull(value(in, argument(type, 0)));
@@ -158,10 +172,20 @@ final class Values {
         return SortedMap.class.isAssignableFrom(raw(type)) ? TreePMap.from(NATURAL, map) : map;
     }
 
-    private static Object collection(JsonParser in, Type type) throws IOException {
+    private Object collection(JsonParser in, Type type) throws IOException {
+        if (in.currentToken() == JsonToken.VALUE_NUMBER_INT) {
+            int known = in.getIntValue();
+            if (argument(type, 0) != HostDevice.class || known < 0 || known >= readDevices.size()) {
+                throw new IOException("there is no list " + known);
+            }
+            return readDevices.get(known);
+        }
         List<Object> all = new ArrayList<>();
         while (more(in)) {
             all.add(requireNonNull(value(in, argument(type, 0))));
+        }
+        if (isDevices(all)) {
+            readDevices.add(List.copyOf(all));
         }
         Class<?> raw = raw(type);
         if (SortedSet.class.isAssignableFrom(raw)) {
@@ -178,7 +202,7 @@ final class Values {
         return next != JsonToken.END_ARRAY;
     }
 
-    private static Object readRecord(JsonParser in, Class<?> declared) throws IOException {
+    private Object readRecord(JsonParser in, Class<?> declared) throws IOException {
         Class<?> type = declared;
         if (declared.isInterface()) {
             String name = in.nextTextValue();

@@ -58,12 +58,13 @@ public record Verification(Result result, @Nullable Header header, int repeated,
 
     private static Verification repeat(Header header, JsonParser in) throws IOException {
         in.nextToken();
-        State state = Values.read(in, RecordFile.Beginning.class).state();
+        Values values = new Values();
+        State state = values.read(in, RecordFile.Beginning.class).state();
         ProofAudit audit = new ProofAudit(state.stored());
         int repeated = 0;
         String difference = "";
         while (in.nextToken() != null) {
-            Recording.Decision then = Values.read(in, Recording.Decision.class);
+            Recording.Decision then = values.read(in, Recording.Decision.class);
             // The proofs are judged as they were stored, also where this core would have decided otherwise.
             audit.read(then);
             if (difference.isEmpty()) {
