@@ -211,7 +211,8 @@ class NothingIsLostTest extends BackupRoutesRig {
         Map<String, List<Object>> plain = fields(vm("plain"));
         assertThat(full.keySet().stream().filter(path -> Objects.equals(full.get(path), plain.get(path))))
                 .as("fields that this test does not set")
-                .isEmpty();
+                // A replicated VM can't have it, so PassthroughRoutesTest follows it.
+                .containsExactly("hardware.devices.passthrough");
 
         String backup = ended(
                 send(202, "POST", "/vms/full/backups", "{'repository': 'nas'}")

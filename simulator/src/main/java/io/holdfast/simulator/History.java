@@ -83,7 +83,8 @@ public final class History {
         Settings roomy = Settings.of(options.hosts(), options.vms(), profile);
         Dice ofInventory = dice.split();
         StoredState unshared = Inventory.random(ofInventory, roomy, profile);
-        inventory = options.sharedDisks() ? Inventory.withSharedDisk(ofInventory, unshared) : unshared;
+        StoredState disks = options.sharedDisks() ? Inventory.withSharedDisk(ofInventory, unshared) : unshared;
+        inventory = options.passthrough() ? Inventory.withDevices(disks) : disks;
         Schedule random =
                 Schedule.random(dice.split(), options.faults(), options.hosts(), options.vms(), roomy.datastores());
         schedule = given == null ? random : given;

@@ -31,6 +31,7 @@ public final class Main {
               --vms V         virtual machines, 1 to 8192 (default 5)
               --faults NAMES  only these kinds of fault; "list" prints them
               --shared-disks  the first two VMs share a disk
+              --passthrough   the first two VMs need a device, of which each host has one
               --threads T     so many histories or scenarios at a time (default: one for each processor); changes nothing but the speed
               --json          print the summary as JSON
               --trace         print the story of each history
@@ -52,6 +53,7 @@ public final class Main {
     private boolean curve;
     private boolean aimed;
     private boolean sharedDisks;
+    private boolean passthrough;
     private Explorer.Budget budget = Explorer.Budget.SMALL;
     private List<FaultKind> faults = Options.DEFAULT.faults();
     private boolean json;
@@ -97,6 +99,7 @@ public final class Main {
                 case "--trace" -> trace = true;
                 case "--explore" -> explore = true;
                 case "--shared-disks" -> sharedDisks = true;
+                case "--passthrough" -> passthrough = true;
                 case "--curve" -> curve = true;
                 case "--help", "-h" -> {
                     out.print(USAGE);
@@ -177,7 +180,7 @@ public final class Main {
     }
 
     private int histories(PrintStream print, PrintStream err) {
-        Options options = new Options(hosts, vms, faults, null, sharedDisks);
+        Options options = new Options(hosts, vms, faults, null, sharedDisks, passthrough);
         Summary summary = new Summary();
         Progress progress = new Progress(err, from, seeds);
         Thread atExit = progress.atExit();
@@ -215,7 +218,8 @@ public final class Main {
         print.println("VIOLATION of " + violation.invariant() + " with seed " + seed + ": " + violation.getMessage());
         print.println("fewest faults that still break it: " + shrunk.faults());
         print.println("repeat: ./holdfast simulate --seeds 1 --from " + seed + " --hosts " + options.hosts() + " --vms "
-                + options.vms() + (options.sharedDisks() ? " --shared-disks" : "") + " --trace --schedule '" + shrunk
+                + options.vms() + (options.sharedDisks() ? " --shared-disks" : "")
+                + (options.passthrough() ? " --passthrough" : "") + " --trace --schedule '" + shrunk
                 + "'");
         History.Outcome again = History.run(seed, options, ProductRules.REAL, shrunk, true);
         List<String> lines = again.trace().lines().toList();

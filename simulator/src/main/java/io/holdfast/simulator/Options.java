@@ -11,20 +11,22 @@ import org.jspecify.annotations.Nullable;
  * @param faults kinds to draw from
  * @param profile times of the leases; null: drawn from the seed
  * @param sharedDisks some VMs share a disk
+ * @param passthrough some VMs need a device of their host
  */
 public record Options(
         int hosts,
         int vms,
         List<FaultKind> faults,
         @Nullable LeaseProfile profile,
-        boolean sharedDisks) {
+        boolean sharedDisks,
+        boolean passthrough) {
     public Options {
         faults = List.copyOf(faults);
     }
 
-    /** Without shared disks. */
+    /** Without shared disks and devices. */
     public Options(int hosts, int vms, List<FaultKind> faults, @Nullable LeaseProfile profile) {
-        this(hosts, vms, faults, profile, false);
+        this(hosts, vms, faults, profile, false, false);
     }
 
     /** With times drawn from the seed. */

@@ -51,6 +51,7 @@ final class Quiet {
         return recovery.stage() == Stage.WAITING
                 && recovery.waiting() instanceof Waiting why
                 && (why.reason() == Waiting.Reason.NO_CAPACITY
+                        || why.reason() == Waiting.Reason.NO_DEVICE
                         || why.reason() == Waiting.Reason.RULES
                         || why.reason() == Waiting.Reason.NO_HEALTHY_HOST);
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Histories in which two VMs share a disk, with the product's rules and with broken ones. */
 class SharedDiskHistoriesTest {
-    private static final Options ALL_FAULTS = new Options(3, 5, Options.DEFAULT.faults(), null, true);
+    private static final Options ALL_FAULTS = new Options(3, 5, Options.DEFAULT.faults(), null, true, false);
 
     @Test
     void keepEveryInvariant() {
@@ -45,7 +45,7 @@ class SharedDiskHistoriesTest {
     /** Both VMs are members, and the same history is clean without the sabotage. */
     private static void assertFound(
             String invariant, Supplier<ProductRules> broken, Supplier<ProductRules> sound, FaultKind... faults) {
-        Options options = new Options(3, 2, List.of(faults), null, true);
+        Options options = new Options(3, 2, List.of(faults), null, true, false);
         long seed = LongStream.rangeClosed(1, 200)
                 .filter(each ->
                         History.run(each, options, broken.get(), null, false).violation() instanceof Violation found

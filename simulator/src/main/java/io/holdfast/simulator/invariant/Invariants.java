@@ -17,6 +17,7 @@ public final class Invariants {
                 new AlarmsEnd(),
                 new MembersNeverWake(),
                 new PartnersWriteOn(),
+                new DevicesHaveOneRun(),
                 new NoFenceOnManagerSide(),
                 new RulesHold(),
                 new JournalFirst(),

@@ -39,6 +39,9 @@ final class AgentAcceptance {
         if (accepted != null && accepted.run() != run) {
             return "run " + accepted.run() + " is awaited here";
         }
+        if (what.hasPassthrough() && host.deviceHolder() != null) {
+            return "its device is taken";
+        }
         if (host.disk.full()) {
             return "the journal of runs cannot be written";
         }

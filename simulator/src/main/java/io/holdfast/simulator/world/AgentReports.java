@@ -16,6 +16,7 @@ import io.holdfast.core.health.UplinkStatus;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.health.Watchdog;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import java.util.ArrayList;
@@ -62,7 +63,10 @@ final class AgentReports {
                 host.keeper.profile,
                 host.oldAgent ? 0 : agent.localNow(),
                 world.ceph.servedBy(host) ? 1L << 32 : 0,
-                HostHardware.UNKNOWN);
+                world.database.stored().hosts().get(host.id) instanceof Host known
+                                && !known.deviceLabels().isEmpty()
+                        ? HostHardware.UNKNOWN.withDevices(List.of(Inventory.device(host.deviceHolder())))
+                        : HostHardware.UNKNOWN);
     }
 
     private List<LeaseStatus> leases() {

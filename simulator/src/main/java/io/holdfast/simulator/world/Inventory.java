@@ -24,6 +24,8 @@ import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.passthrough.DeviceLabel;
+import io.holdfast.core.passthrough.HostDevice;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.settings.ShutdownPolicy;
 import io.holdfast.core.volumes.VolumeIdentity;
@@ -105,6 +107,35 @@ public final class Inventory {
                     members.stream().map(Vm::id).toList())));
         }
         return stored.apply(changes);
+    }
+
+    /** Each host has one device, and the first two VMs need one. Work on a host may restart them. */
+    public static StoredState withDevices(StoredState stored) {
+        DeviceLabel label = DeviceLabel.of("gpu", device(null), 0);
+        List<Change> changes = new ArrayList<>();
+        stored.hosts().values().forEach(host -> changes.add(new Change.PutHost(host.withDeviceLabels(List.of(label)))));
+        for (Vm vm : stored.vms().values()) {
+            if (vm.ownershipIndex() < 2) {
+                changes.add(new Change.PutVm(vm.withHardware(vm.hardware().withPassthrough(List.of(label.name())))
+                        .withHa(vm.ha().withShutdown(vm.ha().shutdownGraceMillis(), true))));
+            }
+        }
+        return stored.apply(changes);
+    }
+
+    static HostDevice device(@Nullable SimProcess holder) {
+        return new HostDevice(
+                "0000:01:00.0",
+                "10de",
+                "20b5",
+                "GPU",
+                "1",
+                "",
+                false,
+                null,
+                "",
+                holder == null ? "" : holder.vm.id().value(),
+                holder == null ? 0 : holder.run);
     }
 
     /** Default settings, iSCSI, a BMC for each host, and stopped VMs that are all alike. */

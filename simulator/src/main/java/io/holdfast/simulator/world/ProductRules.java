@@ -83,6 +83,11 @@ public class ProductRules {
         return true;
     }
 
+    /** Whether a lease keeper parks a run that has a passthrough device. */
+    public boolean parksDevices() {
+        return false;
+    }
+
     /** Whether a lease keeper parks a run that has a shared disk. */
     public boolean parksMembers() {
         return false;

@@ -294,6 +294,15 @@ public final class SimHost {
         });
     }
 
+    /** The process that has its passthrough device; null: none. */
+    @Nullable
+    SimProcess deviceHolder() {
+        return processes.values().stream()
+                .filter(process -> process.vm.hasPassthrough())
+                .findFirst()
+                .orElse(null);
+    }
+
     /** QEMU is started. */
     SimProcess spawn(Vm vm, long run) {
         SimProcess process = new SimProcess(vm, run);

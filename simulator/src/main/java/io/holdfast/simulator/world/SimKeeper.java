@@ -363,6 +363,7 @@ public final class SimKeeper extends Actor {
     private boolean parkable(SimProcess process) {
         return process.running
                 && (!process.vm.sharesDisks() || world.rules.parksMembers())
+                && (!process.vm.hasPassthrough() || world.rules.parksDevices())
                 && host.agent.grants.cameInThisBoot()
                 && !process.dying
                 && !process.stuck

@@ -57,6 +57,7 @@ public final class Troubles {
                 || !host.agent.grants.cameInThisBoot()
                 || !process.running
                 || process.vm.sharesDisks()
+                || process.vm.hasPassthrough()
                 || process.writable.stream().anyMatch(datastore -> world.storage(datastore).unboundedWrites);
     }
 
