@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -62,7 +63,16 @@ final class CountingGuest {
 
     /** Makes its disk in this folder, as a QCOW2. */
     static Path disk(Path folder) throws IOException {
-        Path raw = Files.write(folder.resolve("counter.raw"), firstCluster(CODE));
+        return disk(folder, 0, "");
+    }
+
+    /** The same for a guest that fills so many clusters at once, and writes this marker into each. */
+    static Path disk(Path folder, int clusters, String marker) throws IOException {
+        ByteBuffer first = ByteBuffer.wrap(firstCluster(CODE))
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(SECTOR + FILLED_AT + Integer.BYTES, marker.getBytes(StandardCharsets.US_ASCII))
+                .putInt(2 * SECTOR, clusters);
+        Path raw = Files.write(folder.resolve("counter.raw"), first.array());
         Path disk = folder.resolve("counter.qcow2");
         Shell.run("qemu-img", "convert", "-f", "raw", "-O", "qcow2", raw.toString(), disk.toString());
         Shell.run("qemu-img", "resize", "-q", disk.toString(), String.valueOf(DISK_BYTES));

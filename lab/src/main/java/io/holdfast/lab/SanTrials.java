@@ -24,6 +24,7 @@ final class SanTrials implements AutoCloseable {
             "san-volumes",
             "san-upload",
             "san-shared",
+            "san-encrypted",
             "san-power-cut",
             "san-backup",
             "san-import");
@@ -215,6 +216,7 @@ final class SanTrials implements AutoCloseable {
             case "san-locked-out" -> lockOut.hang(guest, host);
             case "san-power-and-bmc" -> lockOut.powerCut(guest, host);
             case "san-path", "san-reserved-path" -> onePath(guest, host, PATHS[trial % 2]);
+            case "san-encrypted" -> new SanEncryptionTrial(this, lab).run(lun(SHARED, 1), trial);
             case "san-import" -> importAll(guest);
             case "san-no-path" -> noPath(guest, host);
             case "san-thin", "san-move", "san-volumes", "san-upload", "san-shared", "san-backup" ->
