@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 /** A qemu-nbd that serves a disk to one client, and ends with that client. */
 record DiskServer(Process process, Nbd disk) implements AutoCloseable {
     static final String PID_FILE = "nbd.pid";
+    /** Past the cache: a flood of dirty pages would hold up the leases on the same storage. */
+    private static final String DIRECT = "--cache=none";
 
     /**
      * Takes no lock that could keep the VM from starting. The manager gives the backup up when the VM starts.
@@ -28,18 +30,23 @@ record DiskServer(Process process, Nbd disk) implements AutoCloseable {
         if (options.get("driver").getAsString().equals("qcow2")) {
             options.add("backing", null);
         }
-        return start(job, datastore, "--read-only", "json:" + options);
+        return start(job, datastore, DIRECT, "--read-only", "json:" + options);
     }
 
     static DiskServer writing(Job job, String image, Datastore datastore) throws IOException, InterruptedException {
-        return start(job, datastore, "--discard=unmap", "--detect-zeroes=unmap", image);
+        return start(job, datastore, DIRECT, "--discard=unmap", "--detect-zeroes=unmap", image);
+    }
+
+    /** For a file that may lie on the host's own file system, which need not take direct writes. */
+    static DiskServer writingThrough(Job job, String image, Datastore datastore)
+            throws IOException, InterruptedException {
+        return start(job, datastore, "--cache=writethrough", image);
     }
 
     private static DiskServer start(Job job, Datastore datastore, String... arguments)
             throws IOException, InterruptedException {
         Path socket = job.folder().resolve("nbd");
-        // Past the cache: a flood of dirty pages would hold up the leases on the same storage.
-        List<String> command = new ArrayList<>(List.of("qemu-nbd", "--cache=none"));
+        List<String> command = new ArrayList<>(List.of("qemu-nbd"));
         command.addAll(List.of(arguments));
         return new DiskServer(listen(job, datastore, socket, command), new Nbd(socket, "", Nbd.ALLOCATION));
     }

@@ -13,10 +13,23 @@ public final class OpenImage implements AutoCloseable {
 
     /** @param image as QEMU's tools name it */
     public OpenImage(String image, Datastore datastore, boolean writes) throws IOException, InterruptedException {
+        this(job -> writes ? DiskServer.writing(job, image, datastore) : DiskServer.reading(job, image, datastore));
+    }
+
+    /** Opens a scratch file for writing. */
+    public static OpenImage scratch(String image, Datastore datastore) throws IOException, InterruptedException {
+        return new OpenImage(job -> DiskServer.writingThrough(job, image, datastore));
+    }
+
+    private interface Opening {
+        DiskServer open(Job job) throws IOException, InterruptedException;
+    }
+
+    private OpenImage(Opening opening) throws IOException, InterruptedException {
         folder = Files.createTempDirectory("holdfast-nbd");
         Job job = new Job(folder);
         try {
-            server = writes ? DiskServer.writing(job, image, datastore) : DiskServer.reading(job, image, datastore);
+            server = opening.open(job);
         } catch (IOException | InterruptedException failure) {
             job.fail("it can't be opened");
             TpmStore.deleteTree(folder);

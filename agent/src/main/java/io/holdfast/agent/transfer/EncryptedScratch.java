@@ -29,7 +29,7 @@ record EncryptedScratch(Path file, ReceiveVolume asked) {
     String store(InputStream in) throws IOException, InterruptedException {
         long size = asked.getSizeBytes();
         EncryptedQcow2.create(file, size, Qcow2.clusterBytes(size), VolumeKeys.passphrase(asked.getFile()));
-        try (OpenImage open = new OpenImage(image(), asked.getDatastore(), true);
+        try (OpenImage open = OpenImage.scratch(image(), asked.getDatastore());
                 ThinWriter writer = new ThinWriter(open.disk(), ThinFile.room(file), true);
                 DiskFile stored = new DiskFile((into, offset) -> read(open.disk(), into, offset), size)) {
             Upload.pour(in, writer::write);
