@@ -38,9 +38,8 @@ record EncryptionCost(Times plain, Times encrypted) {
         return encrypted.fastestMillis() - plain.fastestMillis();
     }
 
-    /** One lucky plain start must not decide. The encrypted VM's own scatter excuses nothing. */
     boolean tooSlow() {
-        return extraMillis() > LIMIT_MILLIS + plain.noiseMillis();
+        return extraMillis() > LIMIT_MILLIS;
     }
 
     /** Cuts the power of the host that runs both, and leaves them stopped. */

@@ -13,10 +13,8 @@ class EncryptionCostTest {
     }
 
     @Test
-    void stallsAndOneLuckyStartAreNoCost() {
+    void stallsAreNoCost() {
         assertThat(new EncryptionCost(QUIET, times(1000, 4000L, 600L, 9000L)).tooSlow())
-                .isFalse();
-        assertThat(new EncryptionCost(times(1000, 2000L, 500L, 2100L), times(1000, 2100L, 2200L, 2300L)).tooSlow())
                 .isFalse();
     }
 
