@@ -3,8 +3,13 @@ package io.holdfast.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.readiness.WhatIf;
+import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.passthrough.HostDevice;
 import io.holdfast.core.passthrough.HostDevice.Obstacle;
@@ -16,6 +21,7 @@ import io.holdfast.core.settings.ReservePolicy;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Memory;
+import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import java.util.HashMap;
 import java.util.List;
@@ -195,6 +201,31 @@ class PassthroughTest {
         assertThat(Told.alarms(world)).isEmpty();
         assertThat(ask(new Request.RestartVm(World.vm(1), 1000, true))).isEmpty();
         world.until(10_000, () -> world.placement(1).only(2));
+    }
+
+    @Test
+    void silentGuestWhoseDeviceIsGoneIsResetOnlyWhenThereIsAnother() {
+        equip(1, FIRST);
+        ask(new Request.AddVm(asking(World.machine(1), "gpu")
+                .withHa(HaSettings.DEFAULT.withHungAction(HaSettings.HungAction.RESET))));
+        world.run(3000);
+        report(1);
+        world.at(1).heartbeats.put(World.vm(1), new GuestHeartbeat(true, 600_000));
+        world.run(70_000);
+        assertThat(world.placement(1).only(1)).isTrue();
+        equip(2, FIRST);
+        world.until(30_000, () -> world.on(2).contains(World.vm(1)));
+    }
+
+    @Test
+    void workOnItsDisksNeedsNoDevice() {
+        world.addSecondDatastore();
+        Disk disk = new Disk("d0", FakeHost.SECOND, "a.qcow2", 1 << 20, false, DiskFormat.QCOW2);
+        ask(new Request.AddVm(
+                asking(World.machine(1), "gpu").withDisks(List.of(disk)).withRequested(RequestedState.STOPPED)));
+        SnapshotId id = new SnapshotId("s");
+        assertThat(ask(new Request.AddSnapshot(id, World.vm(1), "s"))).isEmpty();
+        world.until(20_000, () -> world.state.snapshots().get(id).stage() == Snapshot.Stage.READY);
     }
 
     @Test
