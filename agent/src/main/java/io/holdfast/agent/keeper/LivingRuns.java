@@ -120,6 +120,12 @@ final class LivingRuns implements Runnable {
         return dying.harmless();
     }
 
+    /** Whether the search has found the processes of all these runs, so that their ends will be noticed. */
+    synchronized boolean follows(List<GuardedRun> runs) {
+        Set<ProcessId> followed = found.stream().map(GuardedRun::getProcess).collect(Collectors.toSet());
+        return runs.stream().map(GuardedRun::getProcess).allMatch(followed::contains);
+    }
+
     /** Has /proc searched soon. */
     void hurry() {
         wake.release();

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SelfFence implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SelfFence.class);
-    /** While a VM is uncovered: it's looked at again until it is parked or has been reaped. */
+    /** While a VM is uncovered: it's looked at again until it is parked, or its process is found and killed. */
     private static final long URGENT_NANOS = 20_000_000;
     /** Else: a VM may have been started meanwhile. Losses themselves are waited for exactly. */
     private static final long CALM_NANOS = 200_000_000;
@@ -76,7 +76,7 @@ final class SelfFence implements Runnable {
         return passes.get();
     }
 
-    /** True when a VM is uncovered. */
+    /** True when there is more to do about an uncovered VM. */
     private boolean tick() {
         List<GuardedRun> all = runs.all();
         parking.review(all);
@@ -113,7 +113,8 @@ final class SelfFence implements Runnable {
             known.addAll(runs.ended());
             killed.keySet().retainAll(known);
         }
-        return !doomed.isEmpty() || !toPark.isEmpty() || !unfrozen.isEmpty();
+        // A killed process needs the processor to end, and this thread would take it away at real-time priority.
+        return !runs.follows(doomed) || !toPark.isEmpty() || !unfrozen.isEmpty();
     }
 
     private void killOnLoss(List<GuardedRun> doomed) {
@@ -169,7 +170,9 @@ final class SelfFence implements Runnable {
         }
         post.run();
         doomed.forEach(runs::kill);
-        runs.hurry();
+        if (!news.isEmpty() || !runs.follows(doomed)) {
+            runs.hurry();
+        }
         news.forEach(run -> LOG.warn("VM {} run {}: {}", run.getVmId(), run.getRun(), why));
     }
 
