@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.DeviceStock;
 import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
@@ -159,10 +160,19 @@ public final class GuestHeartbeats {
         return !turn.haPaused()
                 && whole != null
                 && !whole.migrating()
-                && !(turn.findVm(placement.vm()) instanceof Vm vm && EncryptedVms.locked(turn, vm) != null)
+                && !(turn.findVm(placement.vm()) instanceof Vm vm && wouldStayDown(turn, vm, placement))
                 && !turn.recoveries.containsKey(placement.vm())
                 && !turn.stops.containsKey(RunKey.of(placement))
                 && turn.frozenWith(placement.vm()) == null;
+    }
+
+    /** Its key is locked, or its device is gone and no host has another. */
+    private static boolean wouldStayDown(StepDraft turn, Vm vm, Placement run) {
+        return EncryptedVms.locked(turn, vm) != null
+                || (vm.hasPassthrough()
+                        && DeviceStock.of(turn, turn.host(run.host())).free().values().stream()
+                                .anyMatch(free -> free < 0)
+                        && GuestRestarts.whyNotChanged(turn, vm.but().next(null).build(), run) != null);
     }
 
     static void reset(StepDraft turn, Placement placement, Vm vm, Message why, boolean isNew) {
