@@ -75,7 +75,7 @@ lab_packages() {
     import) echo vsphere ;;
     guest-fence) echo peers ;;
     planes) echo planes ;;
-    kvm) echo kvm ;;
+    kvm | passthrough) echo kvm ;;
     sites) printf 'storage\nceph\nmanagement\n' ;;
     storage) printf 'storage\nceph\n' ;;
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;

@@ -1,5 +1,6 @@
 package io.holdfast.lab;
 
+import static io.holdfast.lab.Operator.refused;
 import static io.holdfast.lab.SanTrials.require;
 
 import io.holdfast.cli.output.Progress;
@@ -328,16 +329,6 @@ final class EncryptionStory {
 
     private void unlock(String file) {
         type("encryption unlock --file " + file);
-    }
-
-    private static void refused(Runnable command, String words) {
-        try {
-            command.run();
-        } catch (LabException refusal) {
-            require(String.valueOf(refusal.getMessage()).contains(words), "expected '" + words + "': " + refusal);
-            return;
-        }
-        throw new LabException("a command has succeeded that must be refused with '" + words + "'");
     }
 
     private void until(BooleanSupplier holds, String late) {

@@ -14,8 +14,11 @@ record HostSystem(Programs programs, String release) {
     private static final List<String> RELEASES = List.of("bookworm", "trixie");
     private static final String KERNEL_MAKER = "lab/src/main/resources/io/holdfast/lab/guest/release-kernel.sh";
 
-    /** Emulation is slow with five levels of page tables, and copies byte by byte for a kernel that sees ERMS. */
-    private static final String CPU = "cpu=max,la57=off,erms=off";
+    /**
+     * Emulation is slow with five levels of page tables, and copies byte by byte for a kernel that sees ERMS. Linux 6.1
+     * hangs with FSRM but no ERMS.
+     */
+    private static final String CPU = "cpu=max,la57=off,erms=off,fsrm=off";
 
     /** A host needs a whole core, also on a busy machine. */
     private static final String PRIORITY = "nice=-10";
@@ -57,13 +60,23 @@ record HostSystem(Programs programs, String release) {
 
     /** The host boots this system from now on, and logs to that folder. */
     void putOn(SanHost host, Path logs) {
-        List<String> options = new ArrayList<>(List.of("out=" + logs, CPU, PRIORITY));
+        List<String> options = new ArrayList<>(options(logs));
         if (foreign()) {
-            options.add("root=" + base().resolve("ready") + ":" + base().resolve("clean"));
+            options.add("root=" + layers());
             options.add("show=" + programs.home());
             options.add("show=" + System.getProperty("java.home"));
         }
         host.equip(kernel(), options, "true");
+    }
+
+    /** What {@link SmallVm} gets for every host with KVM. */
+    static List<String> options(Path logs) {
+        return List.of("out=" + logs, CPU, PRIORITY);
+    }
+
+    /** Of a foreign one, as overlayfs takes them. */
+    String layers() {
+        return base().resolve("ready") + ":" + base().resolve("clean");
     }
 
     private Path base() {

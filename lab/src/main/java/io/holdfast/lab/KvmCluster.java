@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -26,8 +27,8 @@ final class KvmCluster implements AutoCloseable {
             "expiryMillis", 30_000,
             "clockRateErrorPpm", 10_000);
 
-    private static final String DATASTORE = "san";
-    private static final String NETWORK = "business";
+    static final String DATASTORE = "san";
+    static final String NETWORK = "business";
     static final long MEMORY_BYTES = 64L << 20;
     private static final long LIMIT_MILLIS = 180_000;
 
@@ -36,7 +37,7 @@ final class KvmCluster implements AutoCloseable {
     private final ManagerClient api = lab.client().ofSlowHosts();
     private boolean managed;
 
-    /** @param systems one for each host */
+    /** @param systems one for each host, or none if the caller equips them */
     KvmCluster(List<HostSystem> systems) {
         for (int index = 0; index < systems.size(); index++) {
             SanHost host = hosts().get(index);
@@ -121,23 +122,30 @@ final class KvmCluster implements AutoCloseable {
         api.post("/vms/" + vm + "/actions/start", Map.of());
     }
 
-    /**
-     * Asks for a live migration. A slow host that has just missed a report is refused, so this asks until it is well.
-     */
+    /** Asks for a live migration. */
     void move(String vm, SanHost target) {
-        until(
+        whenWell(() -> api.post("/vms/" + vm + "/actions/move", Map.of("host", target.name())));
+    }
+
+    /** A slow host that has just missed a report is refused, so this asks until it is well. */
+    void whenWell(Runnable request) {
+        AtomicReference<String> last = new AtomicReference<>("");
+        Waiting.until(
                 () -> {
                     try {
-                        api.post("/vms/" + vm + "/actions/move", Map.of("host", target.name()));
+                        request.run();
                         return true;
                     } catch (LabException refusal) {
                         if (small.cluster().well()) {
                             throw refusal;
                         }
+                        last.set(refusal.toString());
                         return false;
                     }
                 },
-                "the hosts are not well enough for a migration");
+                500,
+                LIMIT_MILLIS,
+                () -> "a host is not well, and the request fails: " + last.get() + ". " + view());
     }
 
     /** A QEMU process, as its host's kernel shows it. */

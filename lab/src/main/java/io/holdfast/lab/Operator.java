@@ -27,6 +27,27 @@ final class Operator {
         return typeAt("127.0.0.1:" + Pipe.door(lab.manager()::connectOnNode), command);
     }
 
+    /** What a command prints whose exit code is a verdict. */
+    static String answer(Lab lab, String command) {
+        try {
+            return type(lab, command);
+        } catch (LabException verdict) {
+            return String.valueOf(verdict.getMessage());
+        }
+    }
+
+    /** The command must fail with these words. */
+    static void refused(Runnable command, String words) {
+        try {
+            command.run();
+        } catch (LabException refusal) {
+            SanTrials.require(
+                    String.valueOf(refusal.getMessage()).contains(words), "expected '" + words + "': " + refusal);
+            return;
+        }
+        throw new LabException("a command has succeeded that must be refused with '" + words + "'");
+    }
+
     private static String typeAt(String server, String command, String... more) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

@@ -88,6 +88,7 @@ final class PlanesBench implements Callable<Integer> {
                 HealingStory.class,
                 KvmStory.class,
                 NodesStory.class,
+                PassthroughStory.Run.class,
                 QualifyStory.class,
                 SharedDisksStory.Run.class
             })

@@ -8,6 +8,9 @@
 #   out=FOLDER    the VM writes to this folder as /run/out
 #   root=LAYERS   it sees these folders, as overlayfs takes them, in place of this machine's system
 #   show=FOLDER   and this folder of the machine in them
+#   qemu=LAYERS   the QEMU of that system runs the VM
+#   iommu         the VM has an IOMMU
+#   -NAME=VALUE   an option of QEMU
 # SMALL_VM_ACCELERATOR=kvm runs it by KVM. Else it is emulated.
 # Standard input and output are a shell in the VM; "exit" ends it. Keep the input open.
 set -euo pipefail
@@ -17,7 +20,7 @@ network=--net
   unshare --mount --pid $network --fork --kill-child=KILL --mount-proc bash "$0" "$@"
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin:/usr/lib/qemu:/usr/libexec
 guest=$(readlink -f "$1") memory=${2:-384}M
-cards=() shown=() out='' root='' cpu=max session=()
+cards=() shown=() out='' root='' cpu=max session=() qemu='' enter=() iommu=()
 for card in "${@:3}"; do
   if [[ $card == if=* ]]; then cards+=(-drive "$card") && continue; fi
   if [[ $card == cpus=* ]]; then cards+=(-smp "$card") && continue; fi
@@ -29,6 +32,12 @@ for card in "${@:3}"; do
   if [[ $card == out=* ]]; then out=${card#*=} && continue; fi
   if [[ $card == root=* ]]; then root=${card#*=} && continue; fi
   if [[ $card == show=* ]]; then shown+=("${card#*=}") && continue; fi
+  if [[ $card == qemu=* ]]; then qemu=${card#*=} && continue; fi
+  if [[ $card == iommu ]]; then
+    iommu=(-machine kernel-irqchip=split -device 'intel-iommu,intremap=on,caching-mode=on')
+    continue
+  fi
+  if [[ $card == -*=* ]]; then cards+=("${card%%=*}" "${card#*=}") && continue; fi
   tap=${card%,*}
   cards+=(-netdev "tap,id=$tap,ifname=$tap,script=no,downscript=no")
   cards+=(-device "virtio-net-pci,netdev=$tap,mac=${card#*,},romfile=")
@@ -94,10 +103,20 @@ if [ -n "$out" ]; then
   mount --no-canonicalize --bind /proc/self/fd/8 out
   serve out /run/out auto
 fi
+image=$guest/vmlinux
+if [ -n "$qemu" ]; then
+  cp "$image" vmlinux
+  image=vmlinux
+  mkdir qemu
+  mount -t overlay -o "lowerdir=$qemu" overlay qemu
+  for folder in dev proc run; do mount --rbind "/$folder" "qemu/$folder"; done
+  enter=(unshare --root=qemu --wd=/run)
+fi
 # Without norandmaps, QEMU translates a program anew at each start, and short ones take twice as long.
-"${session[@]}" qemu-system-x86_64 -machine q35,memory-backend=memory -accel "${SMALL_VM_ACCELERATOR:-tcg}" -cpu "$cpu" \
-  -nodefaults -display none -no-reboot -global ICH9-LPC.noreboot=false "${cards[@]}" \
+"${session[@]}" "${enter[@]}" qemu-system-x86_64 -machine q35,memory-backend=memory -accel "${SMALL_VM_ACCELERATOR:-tcg}" -cpu "$cpu" \
+  -nodefaults -display none -no-reboot -global ICH9-LPC.noreboot=false "${iommu[@]}" "${cards[@]}" \
   -m "$memory" -object "memory-backend-memfd,id=memory,size=$memory,share=on" \
-  -kernel "$guest/vmlinux" -initrd initrd -append 'console=ttyS0 quiet cryptomgr.notests no_timer_check mitigations=off norandmaps panic=-1' \
+  -kernel "$image" -initrd initrd \
+  -append "console=ttyS0 quiet cryptomgr.notests no_timer_check mitigations=off norandmaps panic=-1${iommu:+ intel_iommu=on iommu=pt}" \
   -chardev stdio,id=shell -device virtio-serial-pci -device virtserialport,chardev=shell -serial file:console
 cat virtiofsd.log console >&2
