@@ -24,6 +24,7 @@ export const readinessEn = {
       "vm-backup": "VM backups",
       "secure-boot": "Secure Boot",
       encryption: "Encryption",
+      passthrough: "Passthrough",
       stretch: "Sites",
       "recovery-plan": "Recovery plans",
       replication: "Replication",

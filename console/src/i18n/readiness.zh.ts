@@ -24,6 +24,7 @@ export const readinessZh = {
       "vm-backup": "虚拟机备份",
       "secure-boot": "安全启动",
       encryption: "加密",
+      passthrough: "设备直通",
       stretch: "站点",
       "recovery-plan": "恢复计划",
       replication: "复制",
