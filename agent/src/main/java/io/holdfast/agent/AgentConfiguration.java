@@ -1,5 +1,6 @@
 package io.holdfast.agent;
 
+import io.holdfast.agent.system.Architecture;
 import io.holdfast.agent.system.OwnBmc;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -89,7 +90,10 @@ public record AgentConfiguration(
                 keys.file(STATE_DIRECTORY, "/var/lib/holdfast"),
                 keys.file(RUN_DIRECTORY, "/run/holdfast"),
                 keys.file(BOOT_ID_FILE, "/proc/sys/kernel/random/boot_id"),
-                keys.file(EMULATOR, "/usr/bin/qemu-system-x86_64").toString(),
+                keys.file(
+                                EMULATOR,
+                                "/usr/bin/qemu-system-" + Architecture.host().word())
+                        .toString(),
                 keys.file(ARBITER_PROGRAM, "/usr/bin/garbd"));
         keys.refuseRest();
         return configuration;

@@ -2,6 +2,7 @@ package io.holdfast.agent;
 
 import io.holdfast.agent.state.BootRecord;
 import io.holdfast.agent.state.EpochMemory;
+import io.holdfast.agent.system.Architecture;
 import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.MachineTypes;
@@ -31,6 +32,7 @@ final class Greeting {
                             .setMemoryBytes(HostFacts.memory().totalBytes())
                             .setAccelerator(kvm ? "kvm" : "tcg")
                             .setMachine(machine.id())
+                            .setArchitecture(Architecture.host().word())
                             .addAllMachineTypes(MachineTypes.of(configuration.emulator()))
                             .setKnowsHardware(true)
                             .setKnowsDiskWork(true)

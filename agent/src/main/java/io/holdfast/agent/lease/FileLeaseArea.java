@@ -200,7 +200,7 @@ public final class FileLeaseArea implements LeaseArea {
     private int opened() throws IOException {
         if (descriptor == CLOSED) {
             // Looked up anew each time: the storage may be mounted after this process has started.
-            descriptor = LibC.open(place.find().toString(), LibC.O_RDWR | LibC.O_DIRECT | LibC.O_DSYNC);
+            descriptor = LibC.openDirect(place.find().toString(), LibC.O_RDWR | LibC.O_DSYNC);
         }
         return descriptor;
     }

@@ -23,7 +23,7 @@ public final class SupportReport {
             part uptime
             part uname -a
             part cat /etc/debian_version /usr/lib/holdfast/VERSION
-            part dpkg-query --show 'holdfast-*' 'qemu-system-x86' libvirt-daemon mariadb-server keepalived restic
+            part dpkg-query --show 'holdfast-*' 'qemu-system-*' libvirt-daemon mariadb-server keepalived restic
             part systemctl --no-pager --all list-units 'holdfast-*' 'libvirtd*'
             part systemctl --no-pager --failed
             part free -m

@@ -21,27 +21,31 @@ import java.util.stream.LongStream;
 
 /**
  * Starts a program that parses hostile data. It runs as a user without an account or rights. It has no network. The
- * agent's own sandbox forbids namespaces, so a seccomp filter does their work. See seccomp(2); the numbers are those of
- * x86-64.
+ * agent's own sandbox forbids namespaces, so a seccomp filter does their work. See seccomp(2).
  */
 public final class Confinement {
-    private static final int SET_SECCOMP = 22;
-    private static final int SET_NO_NEW_PRIVILEGES = 38;
-    private static final int MODE_FILTER = 2;
+    private static final int PR_SET_SECCOMP = 22;
+    private static final int PR_SET_NO_NEW_PRIVS = 38;
+    private static final int SECCOMP_MODE_FILTER = 2;
     private static final int LOAD = 0x20;
     private static final int IF_EQUAL = 0x15;
     private static final int IF_AT_LEAST = 0x35;
     private static final int RETURN = 0x06;
     private static final int ALLOW = 0x7fff0000;
     private static final int REFUSE = 0x00050001;
-    private static final int X86_64 = 0xc000003e;
     private static final int FIRST_X32_CALL = 0x40000000;
     private static final int FIRST_ARGUMENT = 16;
     private static final int AF_UNIX = 1;
-    /** Socket and socketpair. */
-    private static final int[] SOCKETS = {41, 53};
-    /** Ptrace, add_key, keyctl, unshare, perf_event_open, bpf, userfaultfd and io_uring_setup. */
-    private static final int[] FORBIDDEN = {101, 248, 250, 272, 298, 321, 323, 425};
+    private static final List<SystemCall> SOCKETS = List.of(SystemCall.SOCKET, SystemCall.SOCKETPAIR);
+    private static final List<SystemCall> FORBIDDEN = List.of(
+            SystemCall.PTRACE,
+            SystemCall.ADD_KEY,
+            SystemCall.KEYCTL,
+            SystemCall.UNSHARE,
+            SystemCall.PERF_EVENT_OPEN,
+            SystemCall.BPF,
+            SystemCall.USERFAULTFD,
+            SystemCall.IO_URING_SETUP);
 
     private static final int FIRST_USER = 0x70000000;
     private static final int USERS = 1 << 27;
@@ -156,21 +160,21 @@ public final class Confinement {
         long refuse = instruction(RETURN, 0, 0, REFUSE);
         LongStream.Builder code = LongStream.builder();
         code.add(instruction(LOAD, 0, 0, Integer.BYTES))
-                .add(instruction(IF_EQUAL, 1, 0, X86_64))
+                .add(instruction(IF_EQUAL, 1, 0, Architecture.host().audit))
                 .add(refuse);
         code.add(instruction(LOAD, 0, 0, 0))
                 .add(instruction(IF_AT_LEAST, 0, 1, FIRST_X32_CALL))
                 .add(refuse);
         long allow = instruction(RETURN, 0, 0, ALLOW);
-        for (int call : SOCKETS) {
-            code.add(instruction(IF_EQUAL, 0, 4, call))
+        for (SystemCall call : SOCKETS) {
+            code.add(instruction(IF_EQUAL, 0, 4, call.number()))
                     .add(instruction(LOAD, 0, 0, FIRST_ARGUMENT))
                     .add(instruction(IF_EQUAL, 0, 1, AF_UNIX))
                     .add(unixSockets ? allow : refuse)
                     .add(refuse);
         }
-        for (int call : FORBIDDEN) {
-            code.add(instruction(IF_EQUAL, 0, 1, call)).add(refuse);
+        for (SystemCall call : FORBIDDEN) {
+            code.add(instruction(IF_EQUAL, 0, 1, call.number())).add(refuse);
         }
         long[] filter = code.add(allow).build().toArray();
         try (Arena arena = Arena.ofConfined()) {
@@ -179,10 +183,8 @@ public final class Confinement {
                             filter.length,
                             arena.allocateFrom(JAVA_LONG, filter).address())
                     .address();
-            if (!"amd64".equals(System.getProperty("os.arch"))
-                    || prctl(SET_NO_NEW_PRIVILEGES, 1, 0) != 0
-                    || prctl(SET_SECCOMP, MODE_FILTER, program) != 0) {
-                throw new IOException("the kernel takes no seccomp filter for x86-64");
+            if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0) != 0 || prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, program) != 0) {
+                throw new IOException("the kernel takes no seccomp filter");
             }
         }
     }

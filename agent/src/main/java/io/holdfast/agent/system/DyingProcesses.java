@@ -22,7 +22,6 @@ public final class DyingProcesses {
     /** Twice what small pages were measured to take. */
     private static final long FREEING_MILLIS_PER_GIBIBYTE = 200;
 
-    private static final long PAGE_BYTES = 4096;
     private static final long STILL_NANOS = 50_000_000;
     private static final long LOOK_NANOS = 1_000_000;
 
@@ -73,7 +72,7 @@ public final class DyingProcesses {
     }
 
     private static long residentBytes(int pid) throws IOException {
-        return PAGE_BYTES
+        return HostFacts.pageBytes()
                 * Long.parseLong(
                         Files.readString(Path.of("/proc/" + pid + "/statm")).split(" ", -1)[1]);
     }

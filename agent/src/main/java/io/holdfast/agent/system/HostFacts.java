@@ -2,6 +2,8 @@ package io.holdfast.agent.system;
 
 import io.holdfast.protocol.host.Kvm;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import java.nio.file.Path;
 /** Size, load and abilities of this host. */
 public final class HostFacts {
     private static final double TICKS_PER_SECOND = 100;
+    private static final int AT_PAGESZ = 6;
     /**
      * Load is looked at this often, not with each report: placement needs no fresher one, and reading it is most of a
      * report's cost.
@@ -39,6 +42,20 @@ public final class HostFacts {
                 .lines()
                 .filter(line -> line.startsWith("processor"))
                 .count();
+    }
+
+    /** The size of a page, in which /proc counts memory. Kernels for ARM64 have 4, 16 or 64 KiB. */
+    public static long pageBytes() throws IOException {
+        ByteBuffer pairs =
+                ByteBuffer.wrap(Files.readAllBytes(Path.of("/proc/self/auxv"))).order(ByteOrder.nativeOrder());
+        while (pairs.hasRemaining()) {
+            long key = pairs.getLong();
+            long value = pairs.getLong();
+            if (key == AT_PAGESZ) {
+                return value;
+            }
+        }
+        throw new IOException("/proc/self/auxv has no page size");
     }
 
     public static Memory memory() throws IOException {

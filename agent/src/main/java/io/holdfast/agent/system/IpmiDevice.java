@@ -12,9 +12,8 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A device of Linux' {@code ipmi_devintf}. The offsets are those of {@code linux/ipmi.h} on x86-64. */
+/** A device of Linux' {@code ipmi_devintf}. The offsets are those of {@code linux/ipmi.h} with 64 bits. */
 final class IpmiDevice implements OwnBmc {
-    private static final int SYS_IOCTL = 16;
     private static final long IPMICTL_SEND_COMMAND = 0x8028690DL;
     private static final long IPMICTL_RECEIVE_MSG_TRUNC = 0xC030690BL;
     private static final int SYSTEM_INTERFACE = 0x0c;
@@ -49,7 +48,7 @@ final class IpmiDevice implements OwnBmc {
             request.set(JAVA_BYTE, 25, (byte) command);
             request.set(JAVA_SHORT, 26, (short) data.length);
             request.set(ADDRESS, 32, arena.allocateFrom(JAVA_BYTE, data));
-            LibC.syscall("IPMI request", SYS_IOCTL, descriptor, IPMICTL_SEND_COMMAND, request.address(), 0);
+            LibC.syscall("IPMI request", SystemCall.IOCTL, descriptor, IPMICTL_SEND_COMMAND, request.address(), 0);
             return answer(arena);
         }
     }
@@ -64,7 +63,7 @@ final class IpmiDevice implements OwnBmc {
         answer.set(JAVA_INT, 16, LONGEST_ADDRESS);
         answer.set(JAVA_SHORT, 34, (short) LONGEST_MESSAGE);
         answer.set(ADDRESS, 40, data);
-        LibC.syscall("IPMI answer", SYS_IOCTL, descriptor, IPMICTL_RECEIVE_MSG_TRUNC, answer.address(), 0);
+        LibC.syscall("IPMI answer", SystemCall.IOCTL, descriptor, IPMICTL_RECEIVE_MSG_TRUNC, answer.address(), 0);
         int length = answer.get(JAVA_SHORT, 34);
         if (answer.get(JAVA_INT, 0) != RESPONSE || answer.get(JAVA_LONG, 24) != lastId || length == 0) {
             throw new IOException("the BMC's answer does not fit the request");

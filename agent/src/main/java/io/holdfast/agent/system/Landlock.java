@@ -10,9 +10,6 @@ import java.util.List;
 
 /** Hides files from a thread and from what it starts, whatever their modes say. See landlock(7). */
 final class Landlock {
-    private static final int CREATE_RULESET = 444;
-    private static final int ADD_RULE = 445;
-    private static final int RESTRICT_SELF = 446;
     private static final int PATH_BENEATH = 1;
     private static final int O_PATH = 0x200000;
 
@@ -47,7 +44,8 @@ final class Landlock {
     static void restrictThread(Path folder, Path program) throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             long handled = arena.allocateFrom(JAVA_LONG, ALL).address();
-            int rules = (int) LibC.syscall("landlock_create_ruleset", CREATE_RULESET, handled, Long.BYTES, 0, 0);
+            int rules = (int) LibC.syscall(
+                    "landlock_create_ruleset", SystemCall.LANDLOCK_CREATE_RULESET, handled, Long.BYTES, 0, 0);
             try {
                 for (String system : SYSTEM) {
                     allow(arena, rules, Path.of(system), READ);
@@ -56,7 +54,7 @@ final class Landlock {
                 allow(arena, rules, Path.of("/dev"), READ | WRITE_FILE);
                 allow(arena, rules, Path.of("/proc"), READ | WRITE_FILE);
                 allow(arena, rules, folder, ALL);
-                LibC.syscall("landlock_restrict_self", RESTRICT_SELF, rules, 0, 0, 0);
+                LibC.syscall("landlock_restrict_self", SystemCall.LANDLOCK_RESTRICT_SELF, rules, 0, 0, 0);
             } finally {
                 LibC.close(rules);
             }
@@ -70,7 +68,7 @@ final class Landlock {
         int opened = LibC.open(folder.toString(), O_PATH | LibC.O_CLOEXEC);
         try {
             long rule = arena.allocateFrom(JAVA_LONG, rights, opened).address();
-            LibC.syscall("landlock_add_rule", ADD_RULE, rules, PATH_BENEATH, rule, 0);
+            LibC.syscall("landlock_add_rule", SystemCall.LANDLOCK_ADD_RULE, rules, PATH_BENEATH, rule, 0);
         } finally {
             LibC.close(opened);
         }
@@ -79,7 +77,7 @@ final class Landlock {
     /** Whether the kernel has Landlock with all the rights that are used here. */
     static boolean available() {
         try {
-            return LibC.syscall("landlock_create_ruleset", CREATE_RULESET, 0, 0, 1, 0) >= 2;
+            return LibC.syscall("landlock_create_ruleset", SystemCall.LANDLOCK_CREATE_RULESET, 0, 0, 1, 0) >= 2;
         } catch (LibC.NativeException none) {
             return false;
         }

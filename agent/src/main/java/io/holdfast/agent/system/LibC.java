@@ -17,15 +17,15 @@ import java.lang.invoke.VarHandle;
 
 /**
  * The few calls of the C library that Java has no class for. A call that fails for a reason of the system is an
- * IOException with errno's text. Linux x86-64 numbers.
+ * IOException with errno's text. The constants hold on each {@link Architecture}.
  */
 public final class LibC {
+    public static final int O_RDONLY = 0;
     public static final int O_WRONLY = 1;
     public static final int O_RDWR = 2;
     public static final int O_CREAT = 0x40;
     public static final int O_NONBLOCK = 0x800;
     public static final int O_DSYNC = 0x1000;
-    public static final int O_DIRECT = 0x4000;
     public static final int O_CLOEXEC = 0x80000;
     public static final int ESRCH = 3;
     public static final int EINTR = 4;
@@ -36,9 +36,6 @@ public final class LibC {
     public static final int ENOSPC = 28;
     public static final int EDQUOT = 122;
 
-    private static final int SYS_READ = 0;
-    private static final int SYS_CONNECT = 42;
-    private static final int SYS_EVENTFD2 = 290;
     private static final int CLOCK_BOOTTIME = 7;
     private static final int SOL_SOCKET = 1;
     private static final int SO_LINGER = 13;
@@ -172,6 +169,11 @@ public final class LibC {
         }
     }
 
+    /** With O_DIRECT: reads and writes bypass the host's cache. */
+    public static int openDirect(String path, int flags) throws NativeException {
+        return open(path, flags | Architecture.host().directIo);
+    }
+
     /** Closes a descriptor; an error is of no use to anybody and ignored. */
     public static void close(int descriptor) {
         try (Arena arena = Arena.ofConfined()) {
@@ -269,7 +271,7 @@ public final class LibC {
     static void disconnect(int socket) throws NativeException {
         try (Arena arena = Arena.ofConfined()) {
             // All zeros: the family AF_UNSPEC.
-            syscall("connect", SYS_CONNECT, socket, arena.allocate(16, 8).address(), 16, 0);
+            syscall("connect", SystemCall.CONNECT, socket, arena.allocate(16, 8).address(), 16, 0);
         }
     }
 
@@ -307,7 +309,7 @@ public final class LibC {
     /** A descriptor that {@link #signalEvent} makes readable, to wake a thread in {@link #poll}. */
     static int eventDescriptor() {
         try {
-            return (int) syscall("eventfd2", SYS_EVENTFD2, 0, O_NONBLOCK | O_CLOEXEC, 0, 0);
+            return (int) syscall("eventfd2", SystemCall.EVENTFD2, 0, O_NONBLOCK | O_CLOEXEC, 0, 0);
         } catch (NativeException e) {
             throw new IllegalStateException("no event descriptor to be had", e);
         }
@@ -323,7 +325,7 @@ public final class LibC {
 
     static void drainEvent(int descriptor) {
         try (Arena arena = Arena.ofConfined()) {
-            syscall("read", SYS_READ, descriptor, arena.allocate(8, 8).address(), 8, 0);
+            syscall("read", SystemCall.READ, descriptor, arena.allocate(8, 8).address(), 8, 0);
         } catch (NativeException drained) {
             // Another wake-up took it.
         }
@@ -332,7 +334,8 @@ public final class LibC {
     /**
      * A raw system call: for the pidfd family, which older C libraries lack, and for what needs no function of its own.
      */
-    static long syscall(String what, long number, long a, long b, long c, long d) throws NativeException {
+    static long syscall(String what, SystemCall call, long a, long b, long c, long d) throws NativeException {
+        long number = call.number();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(CAPTURE);
             return checked((long) Processes.SYSCALL.invokeExact(state, number, a, b, c, d), state, what);

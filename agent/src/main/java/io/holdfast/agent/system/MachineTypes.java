@@ -7,7 +7,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The versions of the PC and of Q35 that this host's QEMU has. QEMU itself is asked, since libvirt may be down. */
+/** The versions of PC, Q35 and virt that this host's QEMU has. QEMU itself is asked, since libvirt may be down. */
 public final class MachineTypes {
     private static final Logger LOG = LoggerFactory.getLogger(MachineTypes.class);
     private static final int LIMIT_SECONDS = 5;
@@ -45,7 +45,7 @@ public final class MachineTypes {
         return qemu.said()
                 .lines()
                 .map(line -> line.split(" ", 2)[0])
-                .filter(name -> name.matches("pc-(q35|i440fx)-.+"))
+                .filter(name -> name.matches("(pc-q35|pc-i440fx|virt)-.+"))
                 .toList();
     }
 }

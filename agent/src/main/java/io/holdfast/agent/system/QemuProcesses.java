@@ -17,9 +17,6 @@ import java.util.function.IntPredicate;
 /** Finds and kills QEMU processes by /proc and pidfd, without libvirt. */
 public final class QemuProcesses {
     private static final Path PROC = Path.of("/proc");
-    private static final int SYS_PIDFD_SEND_SIGNAL = 424;
-    private static final int SYS_PIDFD_OPEN = 434;
-    private static final int SYS_PIDFD_GETFD = 438;
     private static final int SIGKILL = 9;
     private static final int STATE_FIELD = 0;
     private static final int FLAGS_FIELD = 6;
@@ -135,7 +132,7 @@ public final class QemuProcesses {
     public static Optional<Integer> open(int pid, long startTicks) {
         int descriptor;
         try {
-            descriptor = (int) LibC.syscall("pidfd_open", SYS_PIDFD_OPEN, pid, 0, 0, 0);
+            descriptor = (int) LibC.syscall("pidfd_open", SystemCall.PIDFD_OPEN, pid, 0, 0, 0);
         } catch (LibC.NativeException e) {
             if (e.errno() == LibC.ESRCH) {
                 return Optional.empty();
@@ -158,7 +155,7 @@ public final class QemuProcesses {
         open(pid, startTicks).ifPresent(descriptor -> {
             try {
                 discardQueuedWrites(pid, descriptor);
-                LibC.syscall("pidfd_send_signal", SYS_PIDFD_SEND_SIGNAL, descriptor, SIGKILL, 0, 0);
+                LibC.syscall("pidfd_send_signal", SystemCall.PIDFD_SEND_SIGNAL, descriptor, SIGKILL, 0, 0);
             } catch (LibC.NativeException e) {
                 if (e.errno() != LibC.ESRCH) {
                     throw new UncheckedIOException("can't kill process " + pid, e);
@@ -179,7 +176,7 @@ public final class QemuProcesses {
 
     /** A descriptor of this process for what another one has open. {@code process} is a pidfd. */
     static int borrow(int process, int descriptor) throws LibC.NativeException {
-        return (int) LibC.syscall("pidfd_getfd", SYS_PIDFD_GETFD, process, descriptor, 0, 0);
+        return (int) LibC.syscall("pidfd_getfd", SystemCall.PIDFD_GETFD, process, descriptor, 0, 0);
     }
 
     private static void discardQueuedWrites(int pid, int process) {

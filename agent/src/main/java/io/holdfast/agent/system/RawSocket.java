@@ -9,35 +9,33 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/** Sockets that Java has no class for: see rtnetlink(7) and packet(7). Linux x86-64 numbers. */
+/** Sockets that Java has no class for: see rtnetlink(7) and packet(7). */
 public final class RawSocket implements AutoCloseable {
-    private static final int SYS_READ = 0;
-    private static final int SYS_SOCKET = 41;
-    private static final int SYS_BIND = 49;
-    private static final short NETLINK = 16;
-    private static final short PACKET = 17;
-    private static final int RAW = 3;
+    private static final short AF_NETLINK = 16;
+    private static final short AF_PACKET = 17;
+    private static final int SOCK_RAW = 3;
     private static final int LINK_GROUP = 1;
     private static final int SOL_SOCKET = 1;
-    private static final int ATTACH_FILTER = 26;
+    private static final int SO_ATTACH_FILTER = 26;
     private static final int SOL_PACKET = 263;
-    private static final int ADD_MEMBERSHIP = 1;
+    private static final int PACKET_ADD_MEMBERSHIP = 1;
     private static final short ALL_PROTOCOLS = 0x0300;
-    private static final int OVERRUN = 105;
+    private static final int ENOBUFS = 105;
     private static final int LONGEST = 256;
 
     private final int descriptor;
 
     private RawSocket(int family) throws IOException {
-        descriptor = (int) LibC.syscall("socket", SYS_SOCKET, family, RAW | LibC.O_NONBLOCK | LibC.O_CLOEXEC, 0, 0);
+        descriptor = (int)
+                LibC.syscall("socket", SystemCall.SOCKET, family, SOCK_RAW | LibC.O_NONBLOCK | LibC.O_CLOEXEC, 0, 0);
     }
 
     /** Receives a message whenever a link of this host comes, goes or changes. */
     public static RawSocket ofLinkEvents() throws IOException {
-        RawSocket socket = new RawSocket(NETLINK);
+        RawSocket socket = new RawSocket(AF_NETLINK);
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment address = arena.allocate(12, 4);
-            address.set(JAVA_SHORT, 0, NETLINK);
+            address.set(JAVA_SHORT, 0, AF_NETLINK);
             address.set(JAVA_INT, 8, LINK_GROUP);
             return socket.bind(address);
         } catch (IOException e) {
@@ -48,7 +46,7 @@ public final class RawSocket implements AutoCloseable {
 
     /** Sends whole frames over a card, and receives those of one EtherType, also at a multicast address. */
     public static RawSocket ofFrames(int cardIndex, int etherType, byte[] multicast) throws IOException {
-        RawSocket socket = new RawSocket(PACKET);
+        RawSocket socket = new RawSocket(AF_PACKET);
         try (Arena arena = Arena.ofConfined()) {
             // On a card of Open vSwitch, only a socket for all protocols sees frames. This program picks: load the
             // EtherType, compare it, take the frame or drop it.
@@ -56,11 +54,11 @@ public final class RawSocket implements AutoCloseable {
             MemorySegment filter = arena.allocate(16, 8);
             filter.set(JAVA_SHORT, 0, (short) 4);
             filter.set(ADDRESS, 8, program);
-            LibC.setOption(socket.descriptor, SOL_SOCKET, ATTACH_FILTER, filter);
+            LibC.setOption(socket.descriptor, SOL_SOCKET, SO_ATTACH_FILTER, filter);
             MemorySegment group = arena.allocateFrom(JAVA_INT, cardIndex, multicast.length << 16, 0, 0);
             group.asSlice(8).copyFrom(MemorySegment.ofArray(multicast));
-            LibC.setOption(socket.descriptor, SOL_PACKET, ADD_MEMBERSHIP, group);
-            return socket.bind(arena.allocateFrom(JAVA_INT, PACKET | ALL_PROTOCOLS << 16, cardIndex, 0, 0, 0));
+            LibC.setOption(socket.descriptor, SOL_PACKET, PACKET_ADD_MEMBERSHIP, group);
+            return socket.bind(arena.allocateFrom(JAVA_INT, AF_PACKET | ALL_PROTOCOLS << 16, cardIndex, 0, 0, 0));
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -68,7 +66,7 @@ public final class RawSocket implements AutoCloseable {
     }
 
     private RawSocket bind(MemorySegment address) throws IOException {
-        LibC.syscall("bind", SYS_BIND, descriptor, address.address(), address.byteSize(), 0);
+        LibC.syscall("bind", SystemCall.BIND, descriptor, address.address(), address.byteSize(), 0);
         return this;
     }
 
@@ -84,10 +82,10 @@ public final class RawSocket implements AutoCloseable {
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment room = arena.allocate(LONGEST);
-            return room.asSlice(0, LibC.syscall("read", SYS_READ, descriptor, room.address(), LONGEST, 0))
+            return room.asSlice(0, LibC.syscall("read", SystemCall.READ, descriptor, room.address(), LONGEST, 0))
                     .toArray(JAVA_BYTE);
         } catch (LibC.NativeException e) {
-            if (e.errno() == OVERRUN) {
+            if (e.errno() == ENOBUFS) {
                 return new byte[1];
             }
             throw e;

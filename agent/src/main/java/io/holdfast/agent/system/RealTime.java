@@ -9,10 +9,10 @@ import java.nio.file.Path;
 
 /** Keeps a full or busy host from making this process late. Both need privileges that a container may lack. */
 public final class RealTime {
-    private static final int SYS_SCHED_SETSCHEDULER = 144;
-    private static final int SYS_MLOCKALL = 151;
-    /** MCL_CURRENT, MCL_FUTURE and MCL_ONFAULT: what the JVM only reserves takes no memory. */
-    private static final int LOCK_WHAT_IS_USED = 1 | 2 | 4;
+    private static final int MCL_CURRENT = 1;
+    private static final int MCL_FUTURE = 2;
+    /** What the JVM only reserves takes no memory. */
+    private static final int MCL_ONFAULT = 4;
 
     private static final int SCHED_RR = 2;
     /** Above every ordinary process, and below the kernel's threads that carry the I/O. */
@@ -22,7 +22,7 @@ public final class RealTime {
 
     /** No page that this process has used is dropped or swapped out. */
     public static void lockMemory() throws IOException {
-        LibC.syscall("mlockall", SYS_MLOCKALL, LOCK_WHAT_IS_USED, 0, 0, 0);
+        LibC.syscall("mlockall", SystemCall.MLOCKALL, MCL_CURRENT | MCL_FUTURE | MCL_ONFAULT, 0, 0, 0);
     }
 
     /** For all threads, because each may wait for the collector's. Later threads inherit the priority. */
@@ -34,7 +34,7 @@ public final class RealTime {
                 try {
                     LibC.syscall(
                             "sched_setscheduler",
-                            SYS_SCHED_SETSCHEDULER,
+                            SystemCall.SCHED_SETSCHEDULER,
                             Long.parseLong(thread.getFileName().toString()),
                             SCHED_RR,
                             priority,

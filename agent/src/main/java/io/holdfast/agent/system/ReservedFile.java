@@ -10,9 +10,7 @@ public final class ReservedFile {
     private static final int O_EXCL = 0x80;
     private static final int OWNER_ONLY = 0600;
     private static final int EOPNOTSUPP = 95;
-    private static final int SYS_OPEN = 2;
-    private static final int SYS_FCHOWN = 93;
-    private static final int SYS_FALLOCATE = 285;
+    private static final int AT_FDCWD = -100;
 
     private ReservedFile() {}
 
@@ -22,10 +20,10 @@ public final class ReservedFile {
         try (Arena arena = Arena.ofConfined()) {
             long name = arena.allocateFrom(file.toString()).address();
             int flags = LibC.O_RDWR | LibC.O_CREAT | O_EXCL | LibC.O_CLOEXEC;
-            descriptor = (int) LibC.syscall("create " + file, SYS_OPEN, name, flags, OWNER_ONLY, 0);
+            descriptor = (int) LibC.syscall("create " + file, SystemCall.OPENAT, AT_FDCWD, name, flags, OWNER_ONLY);
         }
         try {
-            LibC.syscall("chown " + file, SYS_FCHOWN, descriptor, uid, gid, 0);
+            LibC.syscall("chown " + file, SystemCall.FCHOWN, descriptor, uid, gid, 0);
             reserve(descriptor, file, sizeBytes);
             return descriptor;
         } catch (IOException e) {
@@ -37,7 +35,7 @@ public final class ReservedFile {
 
     private static void reserve(int descriptor, Path file, long sizeBytes) throws IOException {
         try {
-            LibC.syscall("reserve room for " + file, SYS_FALLOCATE, descriptor, 0, 0, sizeBytes);
+            LibC.syscall("reserve room for " + file, SystemCall.FALLOCATE, descriptor, 0, 0, sizeBytes);
         } catch (LibC.NativeException e) {
             if (e.errno() != EOPNOTSUPP) {
                 throw e;

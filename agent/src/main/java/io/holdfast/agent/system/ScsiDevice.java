@@ -15,14 +15,13 @@ import java.nio.file.Path;
  * its command when the next agent no longer reckons with it.
  */
 public final class ScsiDevice implements AutoCloseable {
-    private static final int SYS_IOCTL = 16;
     private static final int SG_IO = 0x2285;
     private static final int TO_DEVICE = -2;
     private static final int FROM_DEVICE = -3;
     /** The kernel's own default. After a time-out it may reset the LUN, which disturbs every host. */
     private static final int TIMEOUT_MILLIS = 30_000;
 
-    // Offsets in struct sg_io_hdr on x86-64.
+    // Offsets in struct sg_io_hdr, with pointers of 64 bits.
     private static final int HEADER_BYTES = 88;
     private static final int DIRECTION = 4;
     private static final int COMMAND_LENGTH = 8;
@@ -95,7 +94,7 @@ public final class ScsiDevice implements AutoCloseable {
                 header.set(ADDRESS, COMMAND, arena.allocateFrom(JAVA_BYTE, command));
                 header.set(ADDRESS, SENSE, sense);
                 header.set(JAVA_INT, TIMEOUT, TIMEOUT_MILLIS);
-                LibC.syscall("SCSI command to " + device, SYS_IOCTL, descriptor, SG_IO, header.address(), 0);
+                LibC.syscall("SCSI command to " + device, SystemCall.IOCTL, descriptor, SG_IO, header.address(), 0);
                 int status = header.get(JAVA_BYTE, STATUS);
                 int transport = header.get(JAVA_SHORT, HOST_STATUS) | header.get(JAVA_SHORT, DRIVER_STATUS);
                 int key = status == CHECK_CONDITION ? senseKey(sense) : 0;

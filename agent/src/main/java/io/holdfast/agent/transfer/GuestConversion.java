@@ -3,6 +3,7 @@ package io.holdfast.agent.transfer;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.system.Architecture;
 import io.holdfast.agent.system.Confinement;
 import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.Command;
@@ -45,6 +46,9 @@ final class GuestConversion extends FollowedWork {
                 .anyMatch(disk -> Encryption.of(disk.getSourceVolume()) || Encryption.of(disk.getFile()))) {
             throw new IOException(
                     "virt-v2v works on plain copies of the disks; convert the guest before you encrypt it");
+        }
+        if (Architecture.host() != Architecture.X86_64) {
+            throw new IOException("virt-v2v converts only x86 guests; import this one without a conversion");
         }
         // A conversion is tried all the same: its guest may be no Windows.
         tool.check(asked.hasVirtioWin() && asked.getDisksCount() == 0);

@@ -19,7 +19,6 @@ import java.util.Map;
  */
 record KernelCounters(long nanos, long cpuTicks, long memoryBytes, Map<String, Traffic> cards) {
     private static final double TICKS_PER_SECOND = 100;
-    private static final long PAGE_BYTES = 4096;
     // Fields of /proc/PID/stat, counted from the one after the program's name.
     private static final int USER_TICKS = 11;
     private static final int SYSTEM_TICKS = 12;
@@ -67,7 +66,7 @@ record KernelCounters(long nanos, long cpuTicks, long memoryBytes, Map<String, T
         return new KernelCounters(
                 System.nanoTime(),
                 Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]),
-                Long.parseLong(fields[RESIDENT_PAGES]) * PAGE_BYTES,
+                Long.parseLong(fields[RESIDENT_PAGES]) * HostFacts.pageBytes(),
                 cards);
     }
 

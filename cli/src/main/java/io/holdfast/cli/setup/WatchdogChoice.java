@@ -51,6 +51,9 @@ public record WatchdogChoice(String ready, List<String> drivers) {
         if (processor.contains("AuthenticAMD")) {
             drivers.add("sp5100_tco");
         }
+        if (processor.contains("CPU implementer")) {
+            drivers.add("sbsa_gwdt");
+        }
         if (bmc) {
             drivers.add("ipmi_watchdog");
         }

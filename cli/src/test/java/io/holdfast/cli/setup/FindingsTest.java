@@ -60,6 +60,9 @@ class FindingsTest {
         assertThat(WatchdogChoice.of("", "Supermicro", "vendor_id : AuthenticAMD", false)
                         .drivers())
                 .containsExactly("sp5100_tco", "softdog");
+        assertThat(WatchdogChoice.of("", "Huawei", "CPU implementer : 0x48", true)
+                        .drivers())
+                .containsExactly("sbsa_gwdt", "ipmi_watchdog", "softdog");
     }
 
     @Test

@@ -9,12 +9,13 @@ import java.util.regex.Pattern;
 
 /** Whether guests can run by hardware. */
 public final class Kvm {
-    private static final Pattern VIRTUALIZATION = Pattern.compile("\\b(vmx|svm)\\b");
+    private static final Pattern VIRTUALIZATION = Pattern.compile("\\b(vmx|svm|CPU implementer)\\b");
 
     private Kvm() {}
 
     /**
-     * The device opens and the CPU shows vmx or svm; there are machines where only the first holds.
+     * The device opens and the CPU shows vmx or svm; there are machines where only the first holds. ARM64 has no such
+     * flag, and has the device only if KVM works.
      *
      * @param root of the machine's files
      */

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class SystemdNotify {
 
     private static final int AF_UNIX = 1;
-    private static final int SOCK_DGRAM_CLOEXEC = 2 | 0x80000;
+    private static final int SOCK_DGRAM = 2;
+    private static final int SOCK_CLOEXEC = 0x80000;
     private static final int PATH_BYTES = 108;
 
     private final byte[] path;
@@ -69,7 +70,7 @@ public final class SystemdNotify {
             MemorySegment.copy(path, 0, address, ValueLayout.JAVA_BYTE, 2, path.length);
             byte[] text = message.getBytes(StandardCharsets.UTF_8);
             MemorySegment data = arena.allocateFrom(ValueLayout.JAVA_BYTE, text);
-            int descriptor = (int) socket.invokeExact(AF_UNIX, SOCK_DGRAM_CLOEXEC, 0);
+            int descriptor = (int) socket.invokeExact(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
             if (descriptor < 0) {
                 throw new IOException("no socket to tell systemd '" + message + "'");
             }

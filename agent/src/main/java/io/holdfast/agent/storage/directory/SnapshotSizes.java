@@ -63,7 +63,7 @@ final class SnapshotSizes {
      * @param endNanos of {@link System#nanoTime}: it fails then
      */
     static Map<String, Long> of(Path path, long endNanos) throws IOException {
-        int file = LibC.open(path.toString(), LibC.O_DIRECT);
+        int file = LibC.openDirect(path.toString(), LibC.O_RDONLY);
         try {
             return new SnapshotSizes(file, endNanos).all();
         } finally {

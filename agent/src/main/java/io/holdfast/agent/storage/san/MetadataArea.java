@@ -54,7 +54,7 @@ final class MetadataArea {
     /** Has every change that was complete when the call began. */
     synchronized GroupMetadata read() throws IOException {
         // Not for writing: udev would probe the LUN after each close.
-        int device = LibC.open(lun.find().toString(), LibC.O_DIRECT);
+        int device = LibC.openDirect(lun.find().toString(), LibC.O_RDONLY);
         try {
             for (int tries = 0; tries < TRIES; tries++) {
                 byte[] header = bytes(device, START, HEADER_BYTES);
