@@ -10,6 +10,8 @@ import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.DrillDisks;
+import io.holdfast.agent.system.Architecture;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.LeaseGeneration;
@@ -76,6 +78,7 @@ public final class Admission {
         if (Sharing.member(start) && (phase != RunJournal.Phase.STARTING || start.hasMemory())) {
             throw new IllegalArgumentException("a VM with a shared disk must boot; it can't go on from its memory");
         }
+        requireArchitecture(start, Architecture.host());
         List<GivenDevice> given = start.getDevicesCount() == 0 ? List.of() : takeDevices(start, phase);
         String xml = DomainXml.of(start, environment, false, given);
         try {
@@ -127,6 +130,14 @@ public final class Admission {
         checkSiteLease(start);
         checkNotEndedElsewhere(localRun);
         return xml;
+    }
+
+    static void requireArchitecture(StartVm start, Architecture host) {
+        Architecture guest = Virt.architecture(start.getHardware());
+        if (guest != host) {
+            throw new IllegalArgumentException("the VM is made for " + guest.word() + ", and this host is "
+                    + host.word() + "; run it in a cluster of its own architecture");
+        }
     }
 
     /** They are the run's until it leaves the local runs, also when it fails to start. */

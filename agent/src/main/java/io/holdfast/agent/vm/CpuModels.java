@@ -1,5 +1,8 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.system.Architecture;
+import io.holdfast.agent.vm.arm.ArmCpu;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.protocol.agent.CpuAbilities;
 import io.holdfast.protocol.agent.GuestCpu;
@@ -33,6 +36,8 @@ final class CpuModels {
 
     /** KVM offers this register of Intel on AMD, too. Windows does not expect it there, and can crash. */
     private static final String EMULATED_ON_AMD = "arch-capabilities";
+
+    private static final String UNNAMED = "unnamed";
 
     private final VmCommands.Parts parts;
     private final AtomicBoolean asking = new AtomicBoolean();
@@ -117,10 +122,14 @@ final class CpuModels {
     static CpuAbilities read(Hypervisor libvirt, DomainXml.Environment environment)
             throws Hypervisor.Failure, IOException {
         String type = environment.kvm() ? "kvm" : "qemu";
-        Document all = parse(libvirt.capabilities(environment.emulator(), type));
         Hypervisor.Versions versions = libvirt.versions();
         CpuAbilities.Builder result =
                 CpuAbilities.newBuilder().setQemuVersion(versions.qemu()).setLibvirtVersion(versions.libvirt());
+        if (Architecture.host() == Architecture.AARCH64) {
+            ArmCpu own = ArmCpu.ofHost();
+            return result.setVendor(own.name()).addAllFeatures(own.features()).build();
+        }
+        Document all = parse(libvirt.capabilities(environment.emulator(), type));
         having(all.getDocumentElement(), "model", "usable", "yes").stream()
                 .map(Element::getTextContent)
                 .sorted()
@@ -149,10 +158,13 @@ final class CpuModels {
             throws Hypervisor.Failure, IOException {
         Element domain = live.getDocumentElement();
         Element cpu = Dom.elements(domain, "cpu").stream().findFirst().orElse(live.createElement("cpu"));
+        if (Virt.is(domain)) {
+            return GuestCpu.newBuilder().setModel(UNNAMED).build();
+        }
         String model = text(cpu, "model");
         GuestCpu.Builder result = GuestCpu.newBuilder()
                 .setVendor(text(cpu, "vendor"))
-                .setModel(model.isEmpty() ? "unnamed" : model)
+                .setModel(model.isEmpty() ? UNNAMED : model)
                 .setMultiCoreSockets(Dom.elements(cpu, "topology").stream()
                         .anyMatch(topology -> !topology.getAttribute("cores").equals("1")))
                 .setHt(required(cpu).contains("ht"));

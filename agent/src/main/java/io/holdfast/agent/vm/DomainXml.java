@@ -11,6 +11,7 @@ import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcess.Placement;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.vm.tuning.LiveShape;
 import io.holdfast.agent.vm.tuning.MetadataCache;
@@ -105,7 +106,7 @@ public final class DomainXml {
                 .text(String.join(" ", GivenDevice.addresses(given)))
                 .onlyIf(!given.isEmpty());
         Xml machine = element("type")
-                .with("arch", "x86_64")
+                .with("arch", Virt.architecture(hardware).word())
                 .with("machine", layout.machine())
                 .text("hvm");
         return element("domain")
@@ -142,7 +143,10 @@ public final class DomainXml {
                 .add(element("graphics")
                         .with("type", "vnc")
                         .add(element("listen").with("type", "socket")))
-                .add(element("video").add(vga))
+                .add(
+                        Virt.is(start.getHardware())
+                                ? Virt.devices()
+                                : element("video").add(vga))
                 .add(HardwareXml.devices(start, layout, environment.datastores()))
                 .add(layout.placed("balloon", new Shape(start, environment.kvm()).balloon()))
                 .add(element("channel").with("type", "unix").add(guestAgent));
@@ -171,7 +175,6 @@ public final class DomainXml {
     private static Xml features(Hardware hardware, boolean kvm) {
         Xml cache = element("tb-cache").with("unit", "MiB").text(TRANSLATION_CACHE_MEBIBYTES);
         return element("features")
-                .add(element("acpi"), element("apic").onlyIf(kvm))
                 .add(HardwareXml.features(hardware, kvm))
                 .add(element("tcg").add(cache).onlyIf(!kvm));
     }

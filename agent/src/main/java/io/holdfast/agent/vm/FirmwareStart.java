@@ -10,6 +10,8 @@ import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.uefi.SecureBootKeys;
+import io.holdfast.agent.vm.arm.ArmFlash;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.Hardware;
@@ -44,7 +46,7 @@ final class FirmwareStart {
                     FirmwareVolume.of(volume.get(), datastores).read().content();
             String home = RunFirmware.Home.of(start, volume.get()).json();
             new FirmwareWorkingCopy(start.getVmId(), start.getRun(), home)
-                    .create(atStart(start, saved, incoming), encrypted(start), hypervisor);
+                    .create(atStart(start, saved, incoming), start.getHardware(), encrypted(start), hypervisor);
         }
     }
 
@@ -63,7 +65,7 @@ final class FirmwareStart {
             return FirmwareImage.newest(raw).content();
         });
         new FirmwareWorkingCopy(start.getVmId(), start.getRun(), "")
-                .create(atStart(start, saved, false), encrypted(start), parts.hypervisor());
+                .create(atStart(start, saved, false), start.getHardware(), encrypted(start), parts.hypervisor());
     }
 
     private static boolean encrypted(StartVm start) {
@@ -97,7 +99,11 @@ final class FirmwareStart {
                     store.load(start.getRun()).map(ByteString::copyFrom).orElse(ByteString.EMPTY);
             new FirmwareWorkingCopy(
                             start.getVmId(), start.getRun(), store.folder().toString())
-                    .create(new FirmwareContent(ByteString.EMPTY, tpm), encrypted(start), hypervisor);
+                    .create(
+                            new FirmwareContent(ByteString.EMPTY, tpm),
+                            start.getHardware(),
+                            encrypted(start),
+                            hypervisor);
         }
     }
 
@@ -118,7 +124,11 @@ final class FirmwareStart {
     static byte[] firstVariables(Hardware hardware) throws IOException {
         Path template = FirmwareXml.template(hardware);
         if (!Files.exists(template)) {
-            throw new IllegalArgumentException("this host has no UEFI for its VMs; install Debian's package ovmf");
+            throw new IllegalArgumentException("this host has no UEFI for its VMs; install Debian's package "
+                    + (Virt.is(hardware) ? "qemu-efi-aarch64" : "ovmf"));
+        }
+        if (Virt.is(hardware)) {
+            return ArmFlash.firstVariables(template);
         }
         byte[] variables = Files.readAllBytes(template);
         return FirmwareXml.secure(hardware) ? SecureBootKeys.enrolled(variables) : variables;

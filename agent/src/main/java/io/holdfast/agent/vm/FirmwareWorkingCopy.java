@@ -5,6 +5,9 @@ import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.system.MemoryFolders;
+import io.holdfast.agent.vm.arm.ArmFlash;
+import io.holdfast.agent.vm.arm.Virt;
+import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,9 +52,10 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
      *
      * @param inMemory the VM is encrypted, so they must not reach the disk of the host
      */
-    void create(FirmwareContent content, boolean inMemory, Hypervisor hypervisor) throws IOException {
+    void create(FirmwareContent content, Hardware hardware, boolean inMemory, Hypervisor hypervisor)
+            throws IOException {
         awaitNoDomain(hypervisor, DomainXml.uuid(vmId));
-        write(this, content, inMemory);
+        write(this, content, Virt.is(hardware), inMemory);
     }
 
     /** Until libvirt has cleared up after a former run, that run's swtpm may write the copy, and libvirt delete it. */
@@ -74,13 +78,14 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
     }
 
     /** Libvirt hands the files to the users of QEMU and swtpm. Without a TPM's state, it has a new TPM made. */
-    private static synchronized void write(FirmwareWorkingCopy copy, FirmwareContent content, boolean inMemory)
-            throws IOException {
+    private static synchronized void write(
+            FirmwareWorkingCopy copy, FirmwareContent content, boolean arm, boolean inMemory) throws IOException {
         Path folder = folder(copy.vmId);
         remove(folder);
         Files.createDirectories(folder);
         if (inMemory) {
-            MemoryFolders.mount(folder, FOLDER_BYTES);
+            // After a live migration QEMU writes the whole flash.
+            MemoryFolders.mount(folder, FOLDER_BYTES + (arm ? ArmFlash.BYTES : 0));
         }
         for (Path passage : List.of(ROOT, folder)) {
             Files.setPosixFilePermissions(passage, PosixFilePermissions.fromString("rwx--x--x"));
@@ -91,6 +96,9 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
                     variablesFile(copy.vmId),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.write(file, content.variables().toByteArray());
+            if (arm) {
+                ArmFlash.extend(file);
+            }
         }
         if (!content.tpm().isEmpty()) {
             Files.createDirectory(
@@ -153,15 +161,20 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
 
     /** As they were at one instant. QEMU changes the file in place, so two reads must agree. */
     ByteString variables() throws IOException {
-        ByteString before = read(variablesFile(vmId));
+        ByteString before = readVariables();
         for (int tried = 0; tried < STEADY_TRIES; tried++) {
-            ByteString now = read(variablesFile(vmId));
+            ByteString now = readVariables();
             if (now.equals(before)) {
                 return now;
             }
             before = now;
         }
         throw new IOException("the guest changes its UEFI variables without a pause");
+    }
+
+    private ByteString readVariables() throws IOException {
+        Path file = variablesFile(vmId);
+        return ArmFlash.is(file) ? ByteString.copyFrom(ArmFlash.used(file)) : read(file);
     }
 
     FileTime variablesWritten() throws IOException {

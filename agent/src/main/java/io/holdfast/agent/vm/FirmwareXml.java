@@ -4,6 +4,8 @@ import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.vm.arm.ArmFlash;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
@@ -37,8 +39,15 @@ final class FirmwareXml {
                         .with("readonly", "yes")
                         .with("type", "pflash")
                         .withIf(secure, "secure", "yes")
-                        .text(secure ? SECURE : UEFI),
+                        .text(code(start.getHardware())),
                 nvram(start, datastores));
+    }
+
+    private static Path code(Hardware hardware) {
+        if (Virt.is(hardware)) {
+            return ArmFlash.CODE;
+        }
+        return secure(hardware) ? SECURE : UEFI;
     }
 
     /** The former host's libvirt would give a shared file back to root, also under the VM's next run. */
@@ -46,6 +55,9 @@ final class FirmwareXml {
         Path file = variables(start, datastores);
         if (FirmwareVolume.among(start.getDisksList()).isPresent()) {
             return element("nvram").text(file);
+        }
+        if (Virt.is(start.getHardware())) {
+            throw new IllegalArgumentException("an ARM64 VM with UEFI needs a firmware volume");
         }
         Xml keepOwner = element("seclabel").with("model", "dac").with("relabel", "no");
         return element("nvram")
@@ -56,7 +68,7 @@ final class FirmwareXml {
     /** The TPM. It is persistent, or libvirt would delete the state before its last change is saved. */
     static Xml devices(StartVm start) {
         return element("tpm")
-                .with("model", "tpm-crb")
+                .with("model", Virt.is(start.getHardware()) ? "tpm-tis" : "tpm-crb")
                 .add(element("backend")
                         .with("type", "emulator")
                         .with("version", "2.0")
@@ -69,11 +81,16 @@ final class FirmwareXml {
     }
 
     static boolean tpm(Hardware hardware) {
-        return hardware.getMachine() == Machine.Q35_TPM || hardware.getMachine() == Machine.Q35_SECURE_BOOT_TPM;
+        return hardware.getMachine() == Machine.Q35_TPM
+                || hardware.getMachine() == Machine.VIRT_TPM
+                || hardware.getMachine() == Machine.Q35_SECURE_BOOT_TPM;
     }
 
     /** What the variables of UEFI are at first. */
     static Path template(Hardware hardware) {
+        if (Virt.is(hardware)) {
+            return ArmFlash.TEMPLATE;
+        }
         return secure(hardware) ? SECURE_VARIABLES : UEFI_VARIABLES;
     }
 

@@ -4,6 +4,7 @@ import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.vm.tuning.Shape;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
@@ -31,7 +32,9 @@ final class HardwareXml {
         // A disk that grows at that instant fails SeaBIOS's read. Without another try the guest would never boot.
         Xml again = element("bios")
                 .with("rebootTimeout", BOOT_AGAIN_MILLIS)
-                .onlyIf(!hardware.getUefi() && start.getBoot().getKernel().isEmpty());
+                .onlyIf(!hardware.getUefi()
+                        && !Virt.is(hardware)
+                        && start.getBoot().getKernel().isEmpty());
         Xml firmware = Xml.all(FirmwareXml.loader(start, datastores), again);
         if (!start.getBoot().getKernel().isEmpty() || LayoutXml.ordersDevices(start)) {
             return firmware;
@@ -51,6 +54,9 @@ final class HardwareXml {
     /** Libvirt need not check a named model at the start, for {@link CpuModels} has. It does check a live move. */
     static Xml cpu(Hardware hardware, Shape shape, boolean kvm) {
         Xml topology = shape.ofCpu();
+        if (Virt.is(hardware)) {
+            return Virt.cpu(kvm).add(topology);
+        }
         Stream<String> unasked = HYPERVISOR_FEATURES.stream()
                 .filter(name -> !hardware.getNestedVirtualization()
                         && !hardware.getCpuFeaturesList().contains(name));
@@ -79,12 +85,18 @@ final class HardwareXml {
 
     /** Secure Boot keeps its variables from the guest by SMM. Relaxed timing spares Windows a crash after a pause. */
     static Xml features(Hardware hardware, boolean kvm) {
+        if (Virt.is(hardware)) {
+            // Only UEFI can hand ACPI to such a guest.
+            return Xml.all(element("acpi").onlyIf(hardware.getUefi()), Virt.interruptController(kvm));
+        }
         // The last four need vpindex. The timer also needs synic and Hyper-V's clock.
         Xml fast = Xml.all(on("vpindex"), on("runtime"), on("synic"), on("stimer"), on("tlbflush"), on("ipi"));
         Xml hyperV = element("hyperv")
                 .add(on("relaxed"), on("vapic"), on("spinlocks").with("retries", 8191))
                 .add(fast.onlyIf(hardware.getTuning().getFast()));
         return Xml.all(
+                element("acpi"),
+                element("apic").onlyIf(kvm),
                 on("smm").onlyIf(FirmwareXml.secure(hardware)),
                 // A core that waits for a lock then sleeps, while the holder's core may not be running.
                 on("pvspinlock").onlyIf(kvm && !hardware.getDevices().getWindows()),
@@ -139,13 +151,14 @@ final class HardwareXml {
                 : Drivers.of(disc.getDatastoreId(), datastores).discSource(disc, datastores.values());
         char letter = (char) ('a' + index);
         Xml target = machine != Machine.PC
-                ? element("target").with("dev", "sd" + letter).with("bus", "sata")
+                ? element("target").with("dev", "sd" + letter).with("bus", Virt.is(machine) ? "scsi" : "sata")
                 : element("target").with("dev", "hd" + letter).with("bus", "ide");
         return element("disk")
                 .with("type", source.type())
                 .with("device", "cdrom")
                 .add(element("driver").with("name", "qemu").with("type", "raw"))
-                .add(source.xml(), target, element("readonly"));
+                .add(source.xml(), target, element("readonly"))
+                .add(Virt.driveAddress(index).onlyIf(Virt.is(machine)));
     }
 
     /** A disc that can't be optional is left out, unless a disk's lease shows that this host reaches its datastore. */

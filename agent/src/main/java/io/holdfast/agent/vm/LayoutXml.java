@@ -3,6 +3,7 @@ package io.holdfast.agent.vm;
 import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.passthrough.GivenDevice;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Disk;
@@ -45,7 +46,7 @@ public final class LayoutXml {
         diskBus = start.getHardware().getDevices().getDiskBus();
         pci = switch (start.getHardware().getMachine()) {
             case PC -> PciBus.PC;
-            case Q35, Q35_SECURE_BOOT, Q35_TPM, Q35_SECURE_BOOT_TPM -> PciBus.Q35;
+            case Q35, Q35_SECURE_BOOT, Q35_TPM, Q35_SECURE_BOOT_TPM, VIRT, VIRT_TPM -> PciBus.Q35;
             case UNRECOGNIZED ->
                 throw new IllegalArgumentException("the VM is a machine that this agent doesn't know; upgrade it");
         };
@@ -77,6 +78,9 @@ public final class LayoutXml {
     /** QEMU's name of the machine. */
     String machine() {
         String version = start.getLayout().getMachineVersion();
+        if (Virt.is(start.getHardware())) {
+            return version.isEmpty() ? "virt" : "virt-" + version;
+        }
         if (version.isEmpty()) {
             return pci == PciBus.PC ? "pc" : "q35";
         }
@@ -85,13 +89,12 @@ public final class LayoutXml {
 
     /** A VM on SATA has the SCSI controller too: Windows boots only from a controller that it has seen before. */
     Xml controllers(IoXml io) {
+        Xml scsi = controller("scsi", 0).with("model", "virtio-scsi");
+        boolean scsiDrive = Virt.is(start.getHardware()) && start.getHardware().getDrive();
         return Xml.all(
-                placed(
-                                "scsi",
-                                controller("scsi", 0)
-                                        .with("model", "virtio-scsi")
-                                        .add(io.scsiDriver()))
-                        .onlyIf(diskBus != DiskBus.VIRTIO_BLK),
+                diskBus == DiskBus.VIRTIO_BLK
+                        ? scsi.add(Virt.driveControllerAddress()).onlyIf(scsiDrive)
+                        : placed("scsi", scsi.add(io.scsiDriver())),
                 pci == PciBus.PC ? ofPc() : ofQ35(),
                 // Libvirt adds it by itself, after all other controllers.
                 placed("serial", controller("virtio-serial", 0)).onlyIf(slots.containsKey("serial")));

@@ -32,7 +32,7 @@ public final class LiveLayout {
     public LiveLayout(Document live) {
         domain = live.getDocumentElement();
         machine = attribute(domain, "type", "machine");
-        pci = machine.contains("q35") ? PciBus.Q35 : PciBus.PC;
+        pci = machine.contains("q35") || machine.startsWith("virt") ? PciBus.Q35 : PciBus.PC;
         for (Element controller : Dom.elements(domain, "controller")) {
             int index = Integer.parseInt(controller.getAttribute("index"));
             if (attribute(controller, "target", "hotplug").equals("off")) {
@@ -49,7 +49,8 @@ public final class LiveLayout {
 
     /** @param datastores of this host */
     Layout read(Collection<Datastore> datastores) {
-        Layout.Builder result = Layout.newBuilder().setMachineVersion(machine.replaceFirst("^pc-(q35|i440fx)-", ""));
+        Layout.Builder result =
+                Layout.newBuilder().setMachineVersion(machine.replaceFirst("^(pc-q35|pc-i440fx|virt)-", ""));
         for (Element card : Dom.elements(domain, "interface")) {
             if (!GivenDevice.is(card)) {
                 result.addSlots(slot(attribute(card, "mac", "address"), card));

@@ -8,7 +8,7 @@ import io.holdfast.agent.xml.Xml;
 enum PciBus {
     /** Slots 3 to 31 of the first bus, then slots 1 to 31 of each bridge. */
     PC,
-    /** One device behind each root port. */
+    /** One device behind each root port. The machine virt has the same. */
     Q35;
 
     private static final int SLOTS = 32;

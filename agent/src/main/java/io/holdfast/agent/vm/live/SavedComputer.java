@@ -1,5 +1,7 @@
 package io.holdfast.agent.vm.live;
 
+import io.holdfast.agent.vm.arm.ArmCpu;
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.vm.tuning.LiveShape;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.protocol.agent.SaveMemory;
@@ -60,6 +62,9 @@ final class SavedComputer {
     /** Libvirt has put into the live definition what QEMU really gave the guest. */
     static String cpu(Document live) throws IOException {
         Element domain = live.getDocumentElement();
+        if (Virt.is(domain) && domain.getAttribute("type").equals("kvm")) {
+            return ArmCpu.ofHost().saved();
+        }
         Element cpu = Dom.elements(domain, "cpu").stream().findFirst().orElse(live.createElement("cpu"));
         List<Element> model = Dom.elements(cpu, "model");
         if (model.isEmpty() || model.getFirst().getTextContent().isBlank()) {
@@ -97,6 +102,15 @@ final class SavedComputer {
         try {
             Document definition = Dom.parse(xml);
             Element domain = definition.getDocumentElement();
+            if (Virt.is(domain)) {
+                // Such a guest can be given no other CPU than its host's.
+                String here = cpu(definition);
+                if (!saved.equals(here)) {
+                    throw new IllegalArgumentException(
+                            "the memory was saved on the CPU " + saved + ", and this host's is " + here);
+                }
+                return xml;
+            }
             List<String> words = List.of(saved.split(" "));
             if (words.size() < 2 || !words.getFirst().equals(host(domain))) {
                 throw new IllegalArgumentException("the memory was saved on a CPU of the kind " + words.getFirst()

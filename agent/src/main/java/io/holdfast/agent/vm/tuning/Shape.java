@@ -2,6 +2,7 @@ package io.holdfast.agent.vm.tuning;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.StartVm;
@@ -30,6 +31,8 @@ public final class Shape {
 
     private final Tuning tuning;
     private final boolean windows;
+    /** QEMU then works the address bits out by itself. */
+    private final boolean arm;
 
     /** Whether the cores' APIC ids may have gaps. QEMU's emulated APIC sends no interrupt beyond one. */
     private final boolean gaps;
@@ -48,6 +51,7 @@ public final class Shape {
     /** @throws IllegalArgumentException the nodes can't have equal parts, or there are too many cores */
     public Shape(StartVm start, boolean kvm) {
         gaps = kvm;
+        arm = Virt.is(start.getHardware());
         tuning = start.getHardware().getTuning();
         windows = start.getHardware().getDevices().getWindows();
         cores = Math.max(1, start.getCpuCores());
@@ -118,7 +122,7 @@ public final class Shape {
                 .onlyIf(sockets && !socketForEachCore && (windows || tuning.getFast() || nodes > 1));
         // Libvirt adds memory only to a node.
         Xml numa = element("numa").add(Xml.each(numbers(nodes), this::node)).onlyIf(nodes > 1 || memoryGrows());
-        return Xml.all(topology, addressBits(), numa);
+        return Xml.all(topology, addressBits().onlyIf(!arm), numa);
     }
 
     private Xml node(int id) {
