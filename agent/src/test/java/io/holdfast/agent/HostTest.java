@@ -26,6 +26,7 @@ import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.InspectDisk;
 import io.holdfast.protocol.agent.LeaseProfile;
+import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.OpenScreen;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.ProbeDatastore;
@@ -307,7 +308,10 @@ class HostTest {
 
     @Test
     @Order(5)
-    void refusesAWrongGenerationAndAHigherRunInTheOwnershipRecord() throws Exception {
+    void refusesAnArmGuestAWrongGenerationAndAHigherRunInTheOwnershipRecord() throws Exception {
+        Command.Builder arm = startCommand(run, generation);
+        arm.getStartVmBuilder().getHardwareBuilder().setMachine(Machine.VIRT);
+        assertThat(manager.ask(arm, SOON).getMessage()).contains("made for aarch64, and this host is x86_64");
         assertThat(manager.ask(startCommand(run, generation + 1), SOON).getReasonCode())
                 .isEqualTo("generation");
         byte[] owner = host.readLeases(LeaseAreaLayout.ownershipOffset(OWNERSHIP), 512);

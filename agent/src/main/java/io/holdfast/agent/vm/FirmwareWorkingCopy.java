@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.TpmStore;
@@ -174,7 +175,8 @@ record FirmwareWorkingCopy(String vmId, long run, String home) {
 
     private ByteString readVariables() throws IOException {
         Path file = variablesFile(vmId);
-        return ArmFlash.is(file) ? ByteString.copyFrom(ArmFlash.used(file)) : read(file);
+        // No copy: many guests may boot at once, and the agent's heap is small.
+        return ArmFlash.is(file) ? UnsafeByteOperations.unsafeWrap(ArmFlash.used(file)) : read(file);
     }
 
     FileTime variablesWritten() throws IOException {

@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm.arm;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -29,8 +30,7 @@ public final class ArmFlash {
     /** @throws IOException a later UEFI has another layout, of which a part would be lost at each start */
     public static byte[] firstVariables(Path template) throws IOException {
         byte[] used = used(template.toRealPath());
-        if (used.length != USED_BYTES
-                || ByteBuffer.wrap(used).order(ByteOrder.LITTLE_ENDIAN).getLong(VOLUME_LENGTH_AT) != USED_BYTES) {
+        if (ByteBuffer.wrap(used).order(ByteOrder.LITTLE_ENDIAN).getLong(VOLUME_LENGTH_AT) != USED_BYTES) {
             throw new IOException(template + " has an unknown layout; install qemu-efi-aarch64 of Debian 13");
         }
         return used;
@@ -44,7 +44,9 @@ public final class ArmFlash {
 
     public static byte[] used(Path flash) throws IOException {
         try (InputStream in = Files.newInputStream(flash, LinkOption.NOFOLLOW_LINKS)) {
-            return in.readNBytes(USED_BYTES);
+            byte[] used = new byte[USED_BYTES];
+            new DataInputStream(in).readFully(used);
+            return used;
         }
     }
 
