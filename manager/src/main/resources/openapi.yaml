@@ -4304,6 +4304,7 @@ components:
         allowed: {$ref: '#/components/schemas/FolderAllowed'}
         used: {$ref: '#/components/schemas/FolderUse'}
         vmCount: {type: integer, description: VMs that lie in it directly}
+        architecture: {$ref: '#/components/schemas/Architecture'}
         datastores: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: Those that it and all folders above it allow. Only in the answer to a GET of one folder}
         networks: {type: array, items: {type: string}, description: Those that it and all folders above it allow. Only in the answer to a GET of one folder}
     FolderAllowed:
@@ -4470,7 +4471,7 @@ components:
       type: object
       required: [machine, firmware, drive, discFirst, disc, tpm, bootOrder, cpuModel]
       properties:
-        machine: {type: string, enum: [pc, q35]}
+        machine: {type: string, enum: [pc, q35, virt], description: '`virt`: an ARM64 VM'}
         firmware: {type: string, enum: [bios, uefi, secure-boot]}
         drive: {type: boolean, description: It has a CD-ROM drive}
         tpm: {$ref: '#/components/schemas/Tpm'}
@@ -4580,10 +4581,11 @@ components:
     NicModel: {type: string, enum: [virtio, e1000e], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
     Windows: {type: boolean, description: 'The VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
     SecureBoot2023: {type: boolean, description: "From the next start on, Microsoft's certificates of 2023 are added to Secure Boot keys that lack them. BitLocker then asks for its recovery key, unless it was suspended. A new VM has them anyway. An answer has the field only when it is true"}
-    Tpm: {type: boolean, description: 'It has a TPM 2.0, whose state is saved in its firmware volume. Needs q35 and UEFI'}
+    Tpm: {type: boolean, description: 'It has a TPM 2.0, whose state is saved in its firmware volume. Needs UEFI, and q35 or virt'}
     BootOrder: {type: array, minItems: 1, items: {type: string, enum: [disk, cdrom, network]}, description: 'Devices that the firmware tries. Default: `disk`, `cdrom`'}
     BootDisks: {type: array, items: {type: string}, description: 'Ids of the disks that `disk` of the boot order stands for. None that the VM has: its first disk'}
     MachineVersion: {type: string, description: "Version of QEMU's machine, such as `7.2`. Empty: it is pinned at the next start. In a request also `auto`: the newest that every host has now; an empty one changes nothing"}
+    Architecture: {type: string, enum: [x86_64, aarch64], description: 'Of all VMs of the cluster. A cluster without VMs takes that of its first host'}
     CpuModel: {type: string, description: '`auto`, the default: the CPU baseline of the cluster at each start. `host-model`: all that its host has. Or a model of libvirt with features besides, such as `EPYC,+ibpb`'}
     PowerSchedule:
       type: object
@@ -4821,8 +4823,8 @@ components:
     NewHardware:
       type: object
       properties:
-        machine: {type: string, enum: [pc, q35], description: 'Default: q35, and pc for a VM with a kernel of its own'}
-        firmware: {type: string, enum: [bios, uefi, secure-boot], default: bios, description: '`secure-boot`: UEFI that boots only what is signed. UEFI keeps its variables in the firmware volume'}
+        machine: {type: string, enum: [pc, q35, virt], description: 'Default: q35, and pc for a VM with a kernel of its own. An ARM64 cluster has only virt'}
+        firmware: {type: string, enum: [bios, uefi, secure-boot], description: 'Default: bios, and uefi for an ARM64 VM without a kernel of its own. `secure-boot`: UEFI that boots only what is signed. UEFI keeps its variables in the firmware volume'}
         drive: {type: boolean}
         tpm: {$ref: '#/components/schemas/Tpm'}
         bootOrder: {$ref: '#/components/schemas/BootOrder'}
@@ -5331,6 +5333,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
+        architecture: {$ref: '#/components/schemas/Architecture'}
         networks: {type: array, items: {type: string}, description: Those that any of its hosts has}
         racks: {type: array, items: {type: string}, description: Those in which its hosts stand}
         sites: {type: array, items: {type: string}, description: 'Those at which its hosts stand. With two or more, the cluster is stretched'}
@@ -5864,6 +5867,7 @@ components:
             cpuLoadCores: {type: number}
             memoryUsedBytes: {type: integer}
             accelerator: {type: [string, 'null'], description: kvm or tcg}
+        architecture: {type: string, description: 'x86_64 or aarch64; absent until its agent has connected'}
         vmCount: {type: integer}
         taskId: {type: string, description: Only in an answer that begins a task}
     NewBmc:
@@ -6387,6 +6391,7 @@ components:
       description: Models and features have libvirt's names. Hosts that emulate are left out.
       required: [baselines, hosts, untoldHosts, restarts, restartsForQemu10, vmsWithOwnModel]
       properties:
+        architecture: {$ref: '#/components/schemas/Architecture'}
         baselines: {type: array, description: One for each vendor, items: {$ref: '#/components/schemas/CpuBaseline'}}
         hosts: {type: array, items: {$ref: '#/components/schemas/HostCpu'}}
         untoldHosts: {type: array, description: 'Hosts that have not told their CPU, or not its vendor', items: {$ref: '#/components/schemas/Reference'}}

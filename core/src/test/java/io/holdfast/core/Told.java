@@ -181,7 +181,8 @@ final class Told {
                 knowsTuning,
                 knowsTuning,
                 knowsTuning,
-                knowsTuning);
+                knowsTuning,
+                of.architecture());
     }
 
     static List<Message> alarms(World world) {

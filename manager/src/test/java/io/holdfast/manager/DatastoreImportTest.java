@@ -113,6 +113,11 @@ class DatastoreImportTest {
                         .code())
                 .isEqualTo("former-hosts");
         assertThat(area.claimed).isFalse();
+        TwinStorage.Area arm = lost(firstFormat().replaceAll("\"(Q35|PC)\"", "\"VIRT\""));
+        assertThat(manager.post("/datastore-imports", IMPORT.formatted("/srv/lost"))
+                        .code())
+                .isEqualTo("reject-architecture");
+        assertThat(arm.claimed).isFalse();
         lost("{\"format\": 3}");
         assertThat(manager.post("/datastore-imports", IMPORT.formatted("/srv/lost"))
                         .code())

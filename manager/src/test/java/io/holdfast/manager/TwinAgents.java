@@ -74,6 +74,10 @@ final class TwinAgents implements AutoCloseable {
     volatile boolean guestsShutDown;
 
     volatile String accelerator = "KVM";
+
+    /** Of the hosts that are added from now on. Empty: their agents are too old to tell. */
+    volatile String architecture = "";
+
     volatile CephStatus ceph = CephStatus.getDefaultInstance();
     volatile ByteString supportReport = ByteString.EMPTY;
     volatile LunStatus lun = LunStatus.getDefaultInstance();

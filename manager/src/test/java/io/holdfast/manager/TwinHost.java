@@ -74,10 +74,12 @@ final class TwinHost {
     private long highestEpoch;
     private long offSinceNanos;
     private int boot = 1;
+    private final String architecture;
 
     TwinHost(TwinAgents world, String id) {
         this.world = world;
         this.id = id;
+        architecture = world.architecture;
         runs = new TwinRuns(world, generation -> generation == boot && !unmounted);
     }
 
@@ -169,6 +171,7 @@ final class TwinHost {
                     .setMemoryBytes(8L << 30)
                     .setAccelerator(world.accelerator)
                     .setMachine(id)
+                    .setArchitecture(architecture)
                     .setKnowsHardware(true)
                     .setKnowsDiskWork(true)
                     .setKnowsMemory(true)

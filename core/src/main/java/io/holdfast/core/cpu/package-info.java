@@ -1,4 +1,4 @@
-/** How VMs compete for the CPU of their host. */
+/** The architectures of CPUs, and how VMs compete for the CPU of their host. */
 @NullMarked
 package io.holdfast.core.cpu;
 

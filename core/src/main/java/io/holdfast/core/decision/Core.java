@@ -18,7 +18,7 @@ import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.movement.MigrationPlanning;
 import io.holdfast.core.decision.movement.SiteFailback;
-import io.holdfast.core.decision.placement.Emulation;
+import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.recovery.DiskWork;
@@ -180,7 +180,7 @@ public final class Core {
         Suspicions.restoreHolds(turn);
         Degradations.restore(turn);
         SharedVolumes.review(turn);
-        Emulation.review(turn);
+        Architectures.review(turn);
         for (HostId host : turn.hosts().keySet()) {
             if (HostReports.ofAnotherBoot(turn, host)) {
                 continue;

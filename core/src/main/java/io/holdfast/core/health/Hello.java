@@ -1,5 +1,6 @@
 package io.holdfast.core.health;
 
+import io.holdfast.core.cpu.Architecture;
 import java.util.Set;
 
 /**
@@ -24,6 +25,7 @@ import java.util.Set;
  * @param knowsSharedDisks it runs VMs with shared disks
  * @param knowsEncryption it opens encrypted volumes
  * @param knowsPassthrough it gives devices of its host to guests
+ * @param architecture an {@link Architecture#code}, or one that only a later version knows
  */
 public record Hello(
         String bootId,
@@ -47,7 +49,8 @@ public record Hello(
         boolean knowsReplication,
         boolean knowsSharedDisks,
         boolean knowsEncryption,
-        boolean knowsPassthrough) {
+        boolean knowsPassthrough,
+        String architecture) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
@@ -85,20 +88,25 @@ public record Hello(
                 true,
                 true,
                 true,
-                true);
+                true,
+                Architecture.X86_64.code());
     }
 
     /** This Hello of an agent that has heard of this commit. */
     public Hello withHighestCommit(long commit) {
-        return with(commit, machineTypes);
+        return with(commit, machineTypes, architecture);
     }
 
     /** This Hello of an agent whose QEMU has these machines. */
     public Hello withMachineTypes(Set<String> types) {
-        return with(highestCommit, types);
+        return with(highestCommit, types, architecture);
     }
 
-    private Hello with(long commit, Set<String> types) {
+    public Hello withArchitecture(String other) {
+        return with(highestCommit, machineTypes, other);
+    }
+
+    private Hello with(long commit, Set<String> types, String itsArchitecture) {
         return new Hello(
                 bootId,
                 agentStart,
@@ -121,7 +129,8 @@ public record Hello(
                 knowsReplication,
                 knowsSharedDisks,
                 knowsEncryption,
-                knowsPassthrough);
+                knowsPassthrough,
+                itsArchitecture);
     }
 
     /** Of an agent that does not tell its machine. */
@@ -155,6 +164,7 @@ public record Hello(
                 false,
                 false,
                 false,
-                false);
+                false,
+                Architecture.X86_64.code());
     }
 }

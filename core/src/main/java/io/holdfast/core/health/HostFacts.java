@@ -1,5 +1,6 @@
 package io.holdfast.core.health;
 
+import io.holdfast.core.cpu.Architecture;
 import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param graced the same for grants with a grace, on shared paths
  * @param cpu as it last told; null: it never has, or it emulates
  * @param cpuOfThisBoot it has told that since its last boot, which may have brought another kernel or microcode
+ * @param architecture as in {@link Hello}
  */
 public record HostFacts(
         HostId host,
@@ -39,7 +41,8 @@ public record HostFacts(
         boolean graced,
         @Nullable HostCpu cpu,
         boolean cpuOfThisBoot,
-        PowerFacts power) {
+        PowerFacts power,
+        String architecture) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
     }
@@ -77,7 +80,8 @@ public record HostFacts(
                 graced,
                 null,
                 false,
-                PowerFacts.NONE);
+                PowerFacts.NONE,
+                Architecture.X86_64.code());
     }
 
     /** With other lock-outs. */
@@ -99,7 +103,8 @@ public record HostFacts(
                 graced,
                 cpu,
                 cpuOfThisBoot,
-                power);
+                power,
+                architecture);
     }
 
     /** Of another machine. */
@@ -121,7 +126,8 @@ public record HostFacts(
                 graced,
                 cpu,
                 cpuOfThisBoot,
-                power);
+                power,
+                architecture);
     }
 
     /** With other lease times that may still be in force there; null: none. */
@@ -143,7 +149,8 @@ public record HostFacts(
                 graced,
                 cpu,
                 cpuOfThisBoot,
-                power);
+                power,
+                architecture);
     }
 
     /** With another key for its slots. */
@@ -165,7 +172,8 @@ public record HostFacts(
                 graced,
                 cpu,
                 cpuOfThisBoot,
-                power);
+                power,
+                architecture);
     }
 
     /** Of a host that gets grants, perhaps with a grace. */
@@ -187,7 +195,8 @@ public record HostFacts(
                 graced || grace,
                 cpu,
                 cpuOfThisBoot,
-                power);
+                power,
+                architecture);
     }
 
     /** Of a host that has told this CPU in its present boot. */
@@ -209,7 +218,8 @@ public record HostFacts(
                 graced,
                 told,
                 true,
-                power);
+                power,
+                architecture);
     }
 
     /** With other facts of its power. */
@@ -231,7 +241,12 @@ public record HostFacts(
                 graced,
                 cpu,
                 cpuOfThisBoot,
-                other);
+                other,
+                architecture);
+    }
+
+    public boolean is(Architecture wanted) {
+        return architecture.equals(wanted.code());
     }
 
     /** It has no KVM. An emulated CPU is the same everywhere. */

@@ -17,7 +17,7 @@ public final class MachineVersions {
 
     /** The newest version that all these hosts have; empty: none is known. */
     public static String common(Collection<HostHealth> hosts, Hardware.Machine machine) {
-        List<Set<String>> told = told(hosts);
+        List<Set<String>> told = told(ofArchitecture(hosts, machine));
         return offered(hosts, machine).reversed().stream()
                 .filter(version -> told.stream().allMatch(types -> types.contains(machine.type(version))))
                 .findFirst()
@@ -58,10 +58,11 @@ public final class MachineVersions {
 
     /** Some hosts have told their versions, and none has the one of this computer. */
     public static boolean nowhere(Collection<HostHealth> hosts, Hardware hardware) {
-        int lacking = lacking(hosts, hardware).size();
+        List<HostHealth> own = ofArchitecture(hosts, hardware.machine());
+        int lacking = lacking(own, hardware).size();
         return lacking > 0
                 && lacking
-                        == hosts.stream().filter(host -> !types(host).isEmpty()).count();
+                        == own.stream().filter(host -> !types(host).isEmpty()).count();
     }
 
     /** The hosts whose agents are too old to tell versions. They ignore a VM's version and its slots, too. */
@@ -69,6 +70,14 @@ public final class MachineVersions {
         return hosts.stream()
                 .filter(host -> host.hello() != null && types(host).isEmpty())
                 .map(HostHealth::host)
+                .toList();
+    }
+
+    private static List<HostHealth> ofArchitecture(Collection<HostHealth> hosts, Hardware.Machine machine) {
+        String wanted = machine.architecture().code();
+        return hosts.stream()
+                .filter(host -> host.hello() instanceof Hello hello
+                        && hello.architecture().equals(wanted))
                 .toList();
     }
 

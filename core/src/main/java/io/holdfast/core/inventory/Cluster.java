@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import io.holdfast.core.cpu.Architecture;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextLeaseSlot where the search for the next host's slot begins, 0..250
  * @param cpuBaselines one for each vendor; it is pinned when the first VM with the CPU model auto starts on such a host
  * @param homes of its recovery plans with two sites
+ * @param architecture of its VMs; without any, that of its first host
  */
 public record Cluster(
         ClusterId id,
@@ -20,7 +22,8 @@ public record Cluster(
         List<DistributedSwitch> switches,
         int nextLeaseSlot,
         List<CpuBaseline> cpuBaselines,
-        List<Home> homes) {
+        List<Home> homes,
+        Architecture architecture) {
     /** How many hosts a cluster can have at a time: the lease area has this many slots. */
     public static final int LEASE_SLOTS = 250;
 
@@ -36,27 +39,28 @@ public record Cluster(
 
     /** A new cluster with default settings. */
     public static Cluster of(ClusterId id, String name) {
-        return new Cluster(id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0, List.of(), List.of());
+        return new Cluster(
+                id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0, List.of(), List.of(), Architecture.X86_64);
     }
 
     /** This cluster under another name. */
     public Cluster withName(String other) {
-        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes);
+        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes, architecture);
     }
 
     /** This cluster with other settings. */
     public Cluster withSettings(ClusterSettings other) {
-        return new Cluster(id, name, other, networks, switches, nextLeaseSlot, cpuBaselines, homes);
+        return new Cluster(id, name, other, networks, switches, nextLeaseSlot, cpuBaselines, homes, architecture);
     }
 
     /** This cluster with other networks. */
     public Cluster withNetworks(List<String> other) {
-        return new Cluster(id, name, settings, other, switches, nextLeaseSlot, cpuBaselines, homes);
+        return new Cluster(id, name, settings, other, switches, nextLeaseSlot, cpuBaselines, homes, architecture);
     }
 
     /** This cluster with other distributed switches. */
     public Cluster withSwitches(List<DistributedSwitch> other) {
-        return new Cluster(id, name, settings, networks, other, nextLeaseSlot, cpuBaselines, homes);
+        return new Cluster(id, name, settings, networks, other, nextLeaseSlot, cpuBaselines, homes, architecture);
     }
 
     /** The distributed switch of this name, or null. */
@@ -74,12 +78,16 @@ public record Cluster(
 
     /** This cluster after its next lease slot has been given away. */
     public Cluster withNextLeaseSlot(int other) {
-        return new Cluster(id, name, settings, networks, switches, other, cpuBaselines, homes);
+        return new Cluster(id, name, settings, networks, switches, other, cpuBaselines, homes, architecture);
     }
 
     /** This cluster with other CPU baselines. */
     public Cluster withCpuBaselines(List<CpuBaseline> other) {
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, other, homes);
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, other, homes, architecture);
+    }
+
+    public Cluster withArchitecture(Architecture other) {
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes, other);
     }
 
     /** Null: it has no plan with this id. */
@@ -100,13 +108,13 @@ public record Cluster(
     public Cluster withHome(Home home) {
         List<Home> all = new ArrayList<>(withoutHome(home.plan()).homes);
         all.add(home);
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, all);
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, all, architecture);
     }
 
     public Cluster withoutHome(String plan) {
         List<Home> left =
                 homes.stream().filter(home -> !home.plan().equals(plan)).toList();
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, left);
+        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, left, architecture);
     }
 
     /** Null: none is pinned for this vendor. */

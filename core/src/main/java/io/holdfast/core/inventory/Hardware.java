@@ -1,5 +1,6 @@
 package io.holdfast.core.inventory;
 
+import io.holdfast.core.cpu.Architecture;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param drive it has a CD-ROM drive
  * @param disc what lies in the drive; null: nothing. It is only read, so it needs neither a lease nor a proof
  * @param bootOrder devices that the firmware tries, each once
- * @param tpm it has a TPM 2.0; needs Q35 and UEFI
+ * @param tpm it has a TPM 2.0; needs UEFI, and another machine than PC
  * @param cpuModel {@link CpuBaseline#AUTO}, {@link CpuBaseline#HOST_MODEL}, or a model of libvirt with features
  *     besides: {@code EPYC,+ibpb}
  * @param machineVersion of QEMU's machine, such as {@code 7.2}; empty: it is pinned at the next start
@@ -57,11 +58,22 @@ public record Hardware(
         /** A PC of 1996, with PCI. */
         PC,
         /** A PC of 2009, with PCI Express. */
-        Q35;
+        Q35,
+        /** The only one of ARM64, with PCI Express. */
+        VIRT;
+
+        /** A VM keeps its machine for life, and so its architecture. */
+        public Architecture architecture() {
+            return this == VIRT ? Architecture.AARCH64 : Architecture.X86_64;
+        }
 
         /** QEMU's name of this machine in a version. */
         public String type(String version) {
-            return (this == PC ? "pc-i440fx-" : "pc-q35-") + version;
+            return switch (this) {
+                case PC -> "pc-i440fx-" + version;
+                case Q35 -> "pc-q35-" + version;
+                case VIRT -> "virt-" + version;
+            };
         }
     }
 

@@ -149,6 +149,10 @@ public enum Finding {
     CPU_BEFORE_QEMU_10(
             "These guests have several cores in a socket, so they must restart to get to a host with Debian 13: {0}.",
             "以下虚拟机的每个插槽含多个核心，必须重启才能迁移到 Debian 13 主机：{0}。"),
+    CPU_ALIKE("All hosts have the CPU {0}, and pass it on to their guests.", "所有主机的 CPU 均为 {0}，虚拟机直接使用该 CPU。"),
+    CPU_UNLIKE(
+            "The hosts have different ARM64 CPUs ({0}). Guests restart across them, but cannot migrate live. Give each CPU a cluster of its own.",
+            "各主机的 ARM64 CPU 不同（{0}）。虚拟机可在它们之间重启，但无法热迁移。请为每种 CPU 单独建立集群。"),
     CPU_VENDORS(
             "The hosts have CPUs of different vendors ({0}). Guests restart across them, but cannot migrate live. Give each vendor a cluster of its own.",
             "各主机的 CPU 来自不同厂商（{0}）。虚拟机可跨厂商重启，但无法热迁移。请为每个厂商单独建立集群。"),
@@ -202,6 +206,9 @@ public enum Finding {
     HOST_SILENT(
             "The agent does not report. Look there at \"journalctl -u 'holdfast-agent*'\".",
             "代理没有上报。请在该主机上查看 \"journalctl -u 'holdfast-agent*'\"。"),
+    HOST_OTHER_ARCHITECTURE(
+            "The host is not {0} like its cluster, so it takes no virtual machines. Remove it, and add it to another cluster.",
+            "该主机与其集群的架构（{0}）不同，因此不接收虚拟机。请移除该主机，并将其加入其他集群。"),
     HOST_EMULATES(
             "The host has no KVM, so its virtual machines are emulated, and slow. Turn virtualisation on in the server's setup (BIOS).",
             "该主机没有 KVM，虚拟机只能模拟运行，速度很慢。请在服务器设置（BIOS）中开启虚拟化。"),

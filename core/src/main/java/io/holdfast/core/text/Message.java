@@ -390,6 +390,10 @@ public enum Message implements Wording {
             "Host {0} has no armed watchdog, or one that resets it too late: if the host dies, its expired lease does not prove that its virtual machines have ended.",
             "主机 {0} 没有启用看门狗，或看门狗重置过慢：主机宕机后，租约过期不能证明其虚拟机已停止。"),
     ALARM_HARDWARE(WARNING, "Host {0} may soon fail: {1}.", "主机 {0} 可能即将故障：{1}。"),
+    ALARM_OTHER_ARCHITECTURE(
+            WARNING,
+            "Host {0} is {1}, but its cluster is {2}. It takes no virtual machines. Remove it, and add it to a cluster for {1}.",
+            "主机 {0} 的架构为 {1}，而其集群为 {2}，因此不接收虚拟机。请移除该主机，并将其加入 {1} 集群。"),
     ALARM_NO_KVM(
             WARNING,
             "Host {0} has no KVM, but other hosts have. It takes no virtual machines. Turn virtualisation on in its setup (BIOS).",

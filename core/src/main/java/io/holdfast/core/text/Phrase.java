@@ -108,6 +108,31 @@ public enum Phrase implements Wording {
             "a guest with several cores in a socket cannot cross between QEMU before 10 and from 10 on, and that host has {0}",
             "每个插槽含多个核心的虚拟机无法在 QEMU 10 之前与之后的版本间热迁移，而该主机的版本为 {0}"),
 
+    // Why a VM does not fit the architecture of its cluster
+    ARCHITECTURE_OTHER(
+            "it is a VM for {0}, but cluster {1} runs {2}. Choose a cluster with {0} hosts",
+            "该虚拟机适用于 {0}，而集群 {1} 的架构为 {2}。请选择由 {0} 主机组成的集群"),
+    ARM_WINDOWS(
+            "the hardware for Windows exists only on x86_64. Choose a cluster with such hosts",
+            "Windows 所需的硬件仅适用于 x86_64。请选择该架构的集群"),
+    ARM_FIRMWARE(
+            "an ARM64 VM has neither BIOS nor Secure Boot. Choose the firmware uefi",
+            "ARM64 虚拟机不支持 BIOS 和安全启动。请将固件设为 uefi"),
+    ARM_DISK_BUS(
+            "an ARM64 VM has no SATA. Choose the disk bus virtio-scsi or virtio-blk",
+            "ARM64 虚拟机不支持 SATA。请将磁盘总线设为 virtio-scsi 或 virtio-blk"),
+    ARM_NIC_MODEL("an ARM64 VM has no e1000e. Choose the adapter model virtio", "ARM64 虚拟机不支持 e1000e。请将网卡型号设为 virtio"),
+    ARM_CPU_MODEL(
+            "an ARM64 VM always gets the CPU of its host. Choose the CPU model auto",
+            "ARM64 虚拟机始终使用所在主机的 CPU。请将 CPU 型号设为 auto"),
+    ARM_CPU_HOT_ADD(
+            "an ARM64 VM can't gain vCPUs while it runs. Set their maximum to 0",
+            "ARM64 虚拟机不支持热添加 vCPU。请将 vCPU 上限设为 0"),
+    ARM_MEMORY_HOT_ADD(
+            "an ARM64 VM needs UEFI to gain memory while it runs. Set the maximum of its memory to 0",
+            "ARM64 虚拟机需要 UEFI 才能热添加内存。请将内存上限设为 0"),
+    ARM_NESTED("an ARM64 VM can't be a hypervisor. Turn nested virtualization off", "ARM64 虚拟机不支持嵌套虚拟化。请关闭该选项"),
+
     // What is wrong with a host's hardware or mounts
     FAULT_POWER_SUPPLY("a power supply has failed ({0})", "电源故障（{0}）"),
     FAULT_FAN("a fan has failed ({0})", "风扇故障（{0}）"),

@@ -186,8 +186,8 @@ public enum Refusal implements Text {
             "A schedule needs a day, a time zone such as Europe/Paris, and one time or two different ones such as 07:30.",
             "定时开关机需要指定星期、时区（如 Asia/Shanghai）和时间（如 07:30），且开机与关机时间不能相同。"),
     REJECT_TPM(
-            "A TPM needs the machine q35 with UEFI. Choose the firmware uefi or secure-boot.",
-            "TPM 需要 q35 机型和 UEFI。请将固件设为 uefi 或 secure-boot。"),
+            "A TPM needs the machine q35 or virt with UEFI. Choose the firmware uefi or secure-boot.",
+            "TPM 需要 q35 或 virt 机型和 UEFI。请将固件设为 uefi 或 secure-boot。"),
     REJECT_SECOND_DRIVE(
             "Only a Windows VM has a drive for drivers. Mark the VM as Windows, or leave that drive empty.",
             "只有 Windows 虚拟机才有驱动光驱。请将虚拟机标记为 Windows，或不放入驱动 ISO。"),
@@ -553,6 +553,7 @@ public enum Refusal implements Text {
             "{1} 要求 {0} 保持关机。请确认它不会再以主节点身份启动，然后解除：\"holdfast vm release {0}\"。"),
     REJECT_ENCRYPTION("Encryption of {0}: {1}.", "{0} 的加密：{1}。"),
     REJECT_PASSTHROUGH("Devices of {0}: {1}.", "{0} 的设备：{1}。"),
+    REJECT_ARCHITECTURE("Architecture of {0}: {1}.", "{0} 的架构：{1}。"),
     REJECT_PLAN("Recovery plan {0}: {1}.", "恢复计划 {0}：{1}。"),
     REJECT_REPLICA(
             "{0} is a replica. Do that at its primary site, or bring its recovery plan here by a switch-over or a failover. To delete it, take it out of the plan first.",

@@ -55,8 +55,11 @@ enum ApplianceText {
                     + "from the virtual machine, or end the sharing, and export again.",
             "磁盘 {0} 与其他虚拟机共享。导入后每台虚拟机只会写入各自的副本。请从虚拟机中移除该磁盘或取消共享，然后重新导出。"),
     PROCESSOR(
-            "The guest of {0} is made for another processor ({1}). Only x86 guests run here. Get its x86 edition.",
-            "{0} 的客户机适用于其他处理器（{1}）。本平台只能运行 x86 客户机，请获取其 x86 版本。"),
+            "The guest of {0} is made for another processor ({1}). Get its edition for x86 or ARM64.",
+            "{0} 的客户机适用于其他处理器（{1}）。请获取其 x86 或 ARM64 版本。"),
+    ARM64(
+            "This is an ARM64 guest. It gets UEFI without Secure Boot, and needs virtio drivers.",
+            "这是 ARM64 客户机。它将使用不带安全启动的 UEFI，并需要 virtio 驱动。"),
 
     NO_SIZE("The file does not name both vCPUs and memory. Check them.", "文件未完整给出 CPU 核数和内存，请核对。"),
     NO_DISK("It has no disk.", "该虚拟机没有磁盘。"),

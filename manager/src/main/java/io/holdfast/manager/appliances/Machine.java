@@ -16,7 +16,8 @@ final class Machine {
     static final String SECURE_BOOT = "secure-boot";
 
     private static final int MOST_DISKS = 256;
-    private static final Pattern OTHER_PROCESSOR = Pattern.compile("(?i)^arm-|arm64|aarch64|ppc64|s390x");
+    private static final Pattern ARM64 = Pattern.compile("(?i)^arm-|arm64|aarch64");
+    private static final Pattern OTHER_PROCESSOR = Pattern.compile("(?i)ppc64|s390x");
 
     /** @param mac as the file has it; empty: it names none */
     record Card(String network, String mac, boolean connected) {}
@@ -40,6 +41,7 @@ final class Machine {
     String firmware = BIOS;
     boolean windows;
     boolean tpm;
+    private boolean arm;
 
     /** It surely has virtio drivers. */
     boolean fromKvm;
@@ -73,7 +75,8 @@ final class Machine {
     }
 
     /** @param system a platform's word for the guest's operating system */
-    void requireX86(String system) {
+    void readArchitecture(String system) {
+        arm |= ARM64.matcher(system).find();
         if (OTHER_PROCESSOR.matcher(system).find()) {
             throw ApplianceText.PROCESSOR.refusal(name, system);
         }
@@ -106,6 +109,10 @@ final class Machine {
         if (disks.isEmpty()) {
             note(ApplianceText.NO_DISK);
         }
+        if (arm) {
+            firmware = UEFI;
+            note(ApplianceText.ARM64);
+        }
         boolean uefi = !firmware.equals(BIOS);
         if (uefi) {
             note(ApplianceText.UEFI_ENTRIES);
@@ -123,7 +130,13 @@ final class Machine {
         if (disks.size() > 1) {
             hardware.bootDisks(bootDisks());
         }
-        if (!fromKvm) {
+        if (described) {
+            // Named, so that a cluster of the other architecture refuses it.
+            hardware.machine(arm ? "virt" : "q35");
+        }
+        if (arm) {
+            hardware.diskBus("virtio-scsi").nicModel("virtio");
+        } else if (!fromKvm) {
             hardware.diskBus("sata").nicModel("e1000e");
         }
         return new Api.ApplianceVm()

@@ -137,8 +137,8 @@ final class Ovf {
         String name = system.text("Name").isEmpty() ? system.attribute("id") : system.text("Name");
         Machine machine = new Machine(name.isEmpty() ? Appliance.stem(file) : name);
         for (Node os : system.all("OperatingSystemSection")) {
-            machine.requireX86(os.attribute("osType"));
-            os.all("OSType", "Description").forEach(word -> machine.requireX86(word.text()));
+            machine.readArchitecture(os.attribute("osType"));
+            os.all("OSType", "Description").forEach(word -> machine.readArchitecture(word.text()));
         }
         List<Item> items = Item.of(system, size);
         List<Item> drives = new ArrayList<>();

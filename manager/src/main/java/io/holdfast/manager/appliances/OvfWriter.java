@@ -100,11 +100,18 @@ final class OvfWriter {
                 networks,
                 escaped(vm.name()),
                 escaped(vm.title()),
-                vm.hardware().devices().windows() ? "windows9Server64Guest" : "otherGuest64",
+                osType(),
                 items,
                 firmware == Hardware.Firmware.BIOS ? "bios" : "efi",
                 firmware == Hardware.Firmware.SECURE_BOOT,
                 bootOrder(disks));
+    }
+
+    private String osType() {
+        return switch (vm.hardware().machine().architecture()) {
+            case X86_64 -> vm.hardware().devices().windows() ? "windows9Server64Guest" : "otherGuest64";
+            case AARCH64 -> "arm-other-64";
+        };
     }
 
     /** Some vCenters refuse these sections, so they stand only where the first disk does not boot. */

@@ -77,8 +77,8 @@ final class Vmx {
         Machine machine = new Machine(text("displayname").isBlank() ? Appliance.stem(file) : text("displayname"));
         machine.cpuCores = Math.max(1, number("numvcpus"));
         machine.memoryBytes = number("memsize") << 20;
-        machine.windows = text("guestos").startsWith("win") || text("guestos").startsWith("longhorn");
-        machine.requireX86(text("guestos"));
+        machine.windows = text("guestos").matches("(?s)(win|arm-win|longhorn).*");
+        machine.readArchitecture(text("guestos"));
         machine.tpm = isTrue("vtpm.present") || text("managedvm.autoaddvtpm").equalsIgnoreCase("software");
         if (text("firmware").equalsIgnoreCase("efi")) {
             machine.firmware = isTrue("uefi.secureboot.enabled") ? Machine.SECURE_BOOT : Machine.UEFI;

@@ -53,6 +53,7 @@ record ClusterCpuRoutes(Directory directory, Writes writes) {
     private static Api.ClusterCpu view(State state) {
         CpuSurvey survey = CpuModelCheck.survey(state);
         return new Api.ClusterCpu()
+                .architecture(state.cluster().architecture().code())
                 .baselines(survey.vendors().stream()
                         .flatMap(ClusterCpuRoutes::baseline)
                         .toList())

@@ -6,6 +6,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -79,6 +80,7 @@ record DatastoreImport(
             Definitions definitions = found.definitions();
             List<Volume> volumes = definitions == null ? List.of() : definitions.volumes();
             List<Definitions.Machine> machines = definitions == null ? List.of() : definitions.machines();
+            machines.forEach(machine -> requireArchitecture(machine.vm()));
             Set<String> files = files(found.host(), datastore, volumes, machines);
             check(datastore, found, fresh);
             keys.learn(found.keys());
@@ -106,6 +108,13 @@ record DatastoreImport(
             return new Done(datastore, report);
         } catch (IOException failure) {
             throw StorageRefusals.unreached(asked, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    /** Before the claim: every VM would be left out, and its disks would look unused. */
+    private void requireArchitecture(Vm vm) {
+        if (Architectures.refusal(loop.state().cluster(), vm) instanceof Rejected other) {
+            throw ProblemException.of(other);
         }
     }
 

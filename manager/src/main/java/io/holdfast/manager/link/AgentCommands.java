@@ -321,6 +321,7 @@ public final class AgentCommands {
     public static Machine machine(io.holdfast.core.inventory.Hardware hardware) {
         return switch (hardware.machine()) {
             case PC -> Machine.PC;
+            case VIRT -> hardware.tpm() ? Machine.VIRT_TPM : Machine.VIRT;
             case Q35 ->
                 hardware.firmware() == io.holdfast.core.inventory.Hardware.Firmware.SECURE_BOOT
                         ? (hardware.tpm() ? Machine.Q35_SECURE_BOOT_TPM : Machine.Q35_SECURE_BOOT)

@@ -1,6 +1,7 @@
 package io.holdfast.manager.link;
 
 import io.holdfast.core.Event;
+import io.holdfast.core.cpu.Architecture;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestCpu;
 import io.holdfast.core.health.GuestHeartbeat;
@@ -84,7 +85,8 @@ public final class AgentReports {
                 hello.getKnowsReplication(),
                 hello.getKnowsSharedDisks(),
                 hello.getKnowsEncryption(),
-                hello.getKnowsPassthrough());
+                hello.getKnowsPassthrough(),
+                hello.getArchitecture().isEmpty() ? Architecture.X86_64.code() : hello.getArchitecture());
     }
 
     /** A report. */

@@ -104,6 +104,8 @@ final class AddedFields {
             Field.of(Cluster.class, "cpuBaselines", "[]"),
             Field.of(Cluster.class, "homes", "[]"),
             Field.of(Vm.class, "replica", "null"),
+            Field.of(Cluster.class, "architecture", "\"X86_64\""),
+            Field.of(HostFacts.class, "architecture", "\"x86_64\""),
             Field.of(HostFacts.class, "cpu", "null"),
             Field.of(HostFacts.class, "cpuOfThisBoot", "false"),
             Field.of(Vm.class, "nestedVirtualization", "false"),

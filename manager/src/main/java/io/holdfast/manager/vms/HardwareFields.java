@@ -16,6 +16,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.view.DeviceView;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.GuestDeviceFields;
@@ -37,12 +38,15 @@ final class HardwareFields {
      */
     static Hardware of(Fields body, State state, boolean ownKernel) {
         Fields fields = Objects.requireNonNullElse(body.object("hardware"), Fields.of("{}"));
-        Hardware.Machine usual = ownKernel ? Hardware.Machine.PC : Hardware.Machine.Q35;
+        Hardware.Machine usual = switch (state.cluster().architecture()) {
+            case X86_64 -> ownKernel ? Hardware.Machine.PC : Hardware.Machine.Q35;
+            case AARCH64 -> Hardware.Machine.VIRT;
+        };
         Hardware.Machine machine =
                 fields.has("machine") ? fields.constant("machine", Hardware.Machine.values()) : usual;
         Hardware.Firmware firmware = fields.has("firmware")
                 ? fields.constant("firmware", Hardware.Firmware.values())
-                : Hardware.Firmware.BIOS;
+                : machine == Hardware.Machine.VIRT && !ownKernel ? Hardware.Firmware.UEFI : Hardware.Firmware.BIOS;
         @Nullable Fields disc = fields.object("disc");
         Hardware result = new Hardware(
                 machine,
@@ -67,6 +71,11 @@ final class HardwareFields {
         Fields fields = Objects.requireNonNullElse(body.object("hardware"), Fields.of("{}"));
         Hardware.Machine machine =
                 fields.has("machine") ? fields.constant("machine", Hardware.Machine.values()) : template.machine();
+        if (machine.architecture() != template.machine().architecture()) {
+            String field = fields.path("machine");
+            throw ProblemException.about(
+                    field, ProblemText.FIELD_VALUE, field, Texts.code(machine), Texts.code(template.machine()));
+        }
         Hardware.Firmware firmware =
                 fields.has("firmware") ? fields.constant("firmware", Hardware.Firmware.values()) : template.firmware();
         Fields disc = fields.object("disc");
@@ -79,7 +88,7 @@ final class HardwareFields {
                 fields.flag("discFirst", false)
                         ? List.of(Hardware.BootDevice.CDROM, Hardware.BootDevice.DISK)
                         : template.bootOrder(),
-                template.tpm() && firmware.uefi() && machine == Hardware.Machine.Q35,
+                template.tpm() && firmware.uefi() && machine != Hardware.Machine.PC,
                 template.cpuModel(),
                 template.devices().with(drivers == null ? null : disc(drivers, state)),
                 template.machineVersion(),
@@ -162,7 +171,7 @@ final class HardwareFields {
                 .toList();
         if (asked.equals(usual)
                 || !CpuBaseline.named(asked)
-                || cpus.isEmpty()
+                || cpus.stream().allMatch(cpu -> cpu.models().isEmpty())
                 || cpus.stream().anyMatch(cpu -> cpu.has(asked))) {
             return asked;
         }

@@ -1,6 +1,8 @@
 package io.holdfast.manager.volumes;
 
 import io.holdfast.core.State;
+import io.holdfast.core.cpu.Architecture;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices;
@@ -74,11 +76,19 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
     }
 
     private Host able(State state, boolean windows, Datastore... datastores) {
+        if (state.cluster().architecture() != Architecture.X86_64) {
+            throw ProblemException.refused(
+                    "import-drivers-x86",
+                    "Drivers can be installed only in an x86_64 cluster. Import the VM without them.",
+                    "只有 x86_64 集群支持安装驱动。请在导入时不安装驱动。");
+        }
         ConvertGuest.Builder asked = ConvertGuest.newBuilder();
         if (windows) {
             asked.setVirtioWin(CopyVolume.getDefaultInstance());
         }
         List<Host> candidates = new ArrayList<>(HostCalls.allReaching(state, datastores));
+        candidates.removeIf(
+                host -> state.facts().get(host.id()) instanceof HostFacts facts && !facts.is(Architecture.X86_64));
         // A host converts one guest at a time, so several imports should meet different hosts.
         Collections.shuffle(candidates);
         String last = "";

@@ -227,7 +227,9 @@ final class VsphereVm {
 
     private Api.NewHardware hardware() {
         String uefi = config.flag("bootOptions", "efiSecureBootEnabled") ? "secure-boot" : "uefi";
+        // The machine is named, so that an ARM64 cluster refuses the VM.
         Api.NewHardware hardware = new Api.NewHardware()
+                .machine("q35")
                 .firmware(uefi(config) ? uefi : "bios")
                 .windows(config.text("guestId").startsWith("win"))
                 .diskBus("sata")

@@ -379,12 +379,15 @@ class ApplianceTest {
         refused("a.ovf", "a.raw is shared");
 
         vmx("guestOS=arm-debian12-64");
-        refused("a.vmx", "x86");
+        assertThat(vm("a.vmx").hardware().toString()).contains("\"virt\"", "uefi", "virtio-scsi");
         describe(FILES, DISK + "<OperatingSystemSection osType='arm-debian12-64'/>");
-        refused("a.ovf", "x86");
+        assertThat(vm("a.ovf").hardware().machine()).isEqualTo("virt");
         describe(FILES, DISK + "<OperatingSystemSection><OSType>Debian_arm64</OSType></OperatingSystemSection>");
+        assertThat(vm("a.ovf").hardware().machine()).isEqualTo("virt");
+        describe(FILES, DISK + "<OperatingSystemSection><OSType>Debian_s390x</OSType></OperatingSystemSection>");
         refused("a.ovf", "x86");
         describe(FILES, DISK + "<OperatingSystemSection><Info>Arm the alarm</Info></OperatingSystemSection>");
+        assertThat(vm("a.ovf").hardware().machine()).isEqualTo("q35");
         assertThat(vm("a.ovf").disks()).hasSize(1);
     }
 

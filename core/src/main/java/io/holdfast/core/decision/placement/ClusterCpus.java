@@ -34,7 +34,7 @@ public final class ClusterCpus {
     public static Map<HostCpu, List<HostId>> hostsByCpu(StepDraft turn) {
         Map<HostCpu, List<HostId>> result = new LinkedHashMap<>();
         for (HostFacts facts : turn.facts().values()) {
-            if (facts.cpu() instanceof HostCpu cpu) {
+            if (facts.cpu() instanceof HostCpu cpu && !Architectures.foreign(turn, facts)) {
                 result.computeIfAbsent(cpu, _ -> new ArrayList<>()).add(facts.host());
             }
         }
@@ -55,6 +55,7 @@ public final class ClusterCpus {
     public static List<HostId> untold(StepDraft turn) {
         return turn.hosts().keySet().stream()
                 .filter(host -> !(turn.facts().get(host) instanceof HostFacts facts && facts.emulates()))
+                .filter(host -> !Architectures.foreign(turn, host))
                 .filter(host ->
                         !(of(turn, host) instanceof HostCpu cpu) || cpu.vendor().isEmpty())
                 .sorted(Comparator.comparing((HostId host) -> turn.name(host)))

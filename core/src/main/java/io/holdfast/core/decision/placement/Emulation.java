@@ -10,10 +10,10 @@ import java.util.List;
 public final class Emulation {
     private Emulation() {}
 
-    /** Call it when a host has gone or has told another accelerator, and for a new leader. */
-    public static void review(StepDraft turn) {
+    /** A part of {@link Architectures#review}: a host of another architecture is no better place. */
+    static void review(StepDraft turn) {
         boolean kvm = turn.facts().values().stream()
-                .anyMatch(facts -> facts.accelerator().equalsIgnoreCase("kvm"));
+                .anyMatch(facts -> facts.accelerator().equalsIgnoreCase("kvm") && !Architectures.foreign(turn, facts));
         for (HostFacts facts : turn.facts().values()) {
             if (kvm && facts.accelerator().equalsIgnoreCase("tcg")) {
                 turn.raise(Message.ALARM_NO_KVM, facts.host().value(), List.of(turn.name(facts.host())));

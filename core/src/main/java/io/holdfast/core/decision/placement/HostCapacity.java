@@ -60,6 +60,9 @@ public final class HostCapacity {
         if (!report.libvirtConnected() || !report.inventoryComplete()) {
             return "INCOMPLETE";
         }
+        if (Architectures.foreign(turn, host.id())) {
+            return "OTHER_ARCHITECTURE";
+        }
         return Emulation.barred(turn, host.id()) ? "EMULATES" : null;
     }
 

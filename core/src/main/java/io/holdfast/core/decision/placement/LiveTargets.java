@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.placement;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.cpu.Architecture;
 import io.holdfast.core.health.GuestCpu;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.MachineVersions;
@@ -130,7 +131,7 @@ public final class LiveTargets {
         List<HostId> others = turn.hosts().values().stream()
                 .filter(host -> host.admin() == AdminState.ENABLED && !host.id().equals(demand.source()))
                 .map(Host::id)
-                .filter(host -> !Emulation.barred(turn, host))
+                .filter(host -> !Emulation.barred(turn, host) && !Architectures.foreign(turn, host))
                 .toList();
         if (!barred.containsAll(others) || unread(demand) || others.stream().anyMatch(this::rebooted)) {
             return null;
@@ -174,6 +175,11 @@ public final class LiveTargets {
         String vendor = guest != null && !guest.vendor().isEmpty() ? guest.vendor() : here == null ? "" : here.vendor();
         if (!there.mayBeOf(vendor)) {
             return new Sentence(Phrase.CPU_OTHER_VENDOR, List.of(vendor, there.vendor()));
+        }
+        if (here != null && turn.cluster().architecture() == Architecture.AARCH64) {
+            // KVM knows no models there, so a guest has all that its host has.
+            List<String> lost = there.lacking(here.features());
+            return lost.isEmpty() ? null : new Sentence(Phrase.CPU_LACKS, List.of(ClusterCpus.some(lost)));
         }
         if (guest == null) {
             return null;

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.readiness;
 import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.cpu.Architecture;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.health.GuestCpu;
@@ -84,8 +85,13 @@ public final class CpuModelCheck {
         return vms.stream().filter(wanted).map(Vm::id).toList();
     }
 
-    private static String nextModel(Vm vm) {
-        return vm.atNextStart().hardware().cpuModel();
+    private boolean arm() {
+        return turn.cluster().architecture() == Architecture.AARCH64;
+    }
+
+    /** On ARM64 every model means the same. */
+    private String nextModel(Vm vm) {
+        return arm() ? CpuBaseline.AUTO : vm.atNextStart().hardware().cpuModel();
     }
 
     /** Another vendor alone is no news about a guest: it has a line of its own. */
@@ -136,7 +142,7 @@ public final class CpuModelCheck {
         if (survey.vendors().size() > 1) {
             List<String> names =
                     survey.vendors().stream().map(CpuSurvey.Vendor::name).toList();
-            lines.add(line(Mark.WARNING, Finding.CPU_VENDORS, String.join(", ", names)));
+            lines.add(line(Mark.WARNING, arm() ? Finding.CPU_UNLIKE : Finding.CPU_VENDORS, String.join(", ", names)));
         }
         List<CpuSurvey.OfHost> weak =
                 survey.hosts().stream().filter(host -> !host.lacks().isEmpty()).toList();
@@ -179,6 +185,9 @@ public final class CpuModelCheck {
 
     private Check allFit(CpuSurvey survey) {
         CpuSurvey.Vendor vendor = survey.vendors().getFirst();
+        if (arm()) {
+            return line(Mark.OK, Finding.CPU_ALIKE, vendor.name());
+        }
         String model = vendor.inForce() instanceof CpuBaseline baseline ? baseline.model() : CpuBaseline.HOST_MODEL;
         return vendor.gains().isEmpty()
                 ? line(Mark.OK, Finding.CPU_COMMON, model)

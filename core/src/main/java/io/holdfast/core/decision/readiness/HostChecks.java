@@ -3,6 +3,7 @@ package io.holdfast.core.decision.readiness;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.HostCapacity;
@@ -95,7 +96,13 @@ final class HostChecks {
         if (report != null) {
             clock();
             version(health.hello());
-            if (health.hello() != null && health.hello().accelerator().equals("tcg")) {
+            if (Architectures.foreign(turn, host.id())) {
+                add(
+                        Topic.CPU,
+                        Mark.PROBLEM,
+                        Finding.HOST_OTHER_ARCHITECTURE,
+                        turn.cluster().architecture().code());
+            } else if (health.hello() != null && health.hello().accelerator().equals("tcg")) {
                 add(Topic.CPU, Emulation.barred(turn, host.id()) ? Mark.PROBLEM : Mark.WARNING, Finding.HOST_EMULATES);
             }
         }

@@ -9,9 +9,9 @@ import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.isolation.StrayRuns;
+import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.DatastoreSpace;
-import io.holdfast.core.decision.placement.Emulation;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.placement.Strangers;
@@ -117,6 +117,7 @@ public final class HostReports {
         boolean armed = report != null ? report.watchdog().armed() : known != null && known.watchdogArmed();
         int timeout =
                 report != null ? report.watchdog().timeoutMillis() : known != null ? known.watchdogTimeoutMillis() : 0;
+        boolean replaced = before != null && !before.architecture().equals(hello.architecture());
         turn.put(new HostFacts(
                 host,
                 hello.bootId(),
@@ -132,13 +133,14 @@ public final class HostReports {
                 before == null ? 0 : before.slotKey(),
                 known != null && known.granted(),
                 known != null && known.graced(),
-                before == null || hello.accelerator().equalsIgnoreCase("tcg") ? null : before.cpu(),
+                before == null || replaced || hello.accelerator().equalsIgnoreCase("tcg") ? null : before.cpu(),
                 known != null && known.cpuOfThisBoot(),
                 before == null
                         ? PowerFacts.NONE
-                        : known != null ? known.power() : before.power().booted()));
-        if (before == null || !before.accelerator().equals(hello.accelerator())) {
-            Emulation.review(turn);
+                        : known != null ? known.power() : before.power().booted(),
+                hello.architecture()));
+        if (before == null || replaced || !before.accelerator().equals(hello.accelerator())) {
+            Architectures.review(turn);
         }
         if (report != null) {
             // Not at the Hello: the first report may show that the database is an old one, and that the VMs live

@@ -64,7 +64,7 @@ final class DiskValidation {
             return reject(Rejected.Code.INVALID, "hardware.secureBoot2023", Refusal.REJECT_SECURE_BOOT_2023);
         }
         if (vm.hardware().tpm()
-                && (!vm.hardware().firmware().uefi() || vm.hardware().machine() != Hardware.Machine.Q35)) {
+                && (!vm.hardware().firmware().uefi() || vm.hardware().machine() == Hardware.Machine.PC)) {
             return reject(Rejected.Code.INVALID, "hardware.tpm", Refusal.REJECT_TPM);
         }
         if (vm.hardware().bootOrder().isEmpty()) {

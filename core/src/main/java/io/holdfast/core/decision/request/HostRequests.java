@@ -14,7 +14,7 @@ import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.isolation.StrayRuns;
 import io.holdfast.core.decision.movement.HostMaintenance;
-import io.holdfast.core.decision.placement.Emulation;
+import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.Recoveries;
@@ -153,7 +153,7 @@ final class HostRequests {
                 turn.clear(alarm.message(), alarm.subject());
             }
         }
-        Emulation.review(turn);
+        Architectures.review(turn);
         return null;
     }
 

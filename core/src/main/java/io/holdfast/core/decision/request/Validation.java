@@ -3,6 +3,7 @@ package io.holdfast.core.decision.request;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.cpu.CpuAllocation;
+import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LunRules;
 import io.holdfast.core.inventory.ClusterSettings;
@@ -287,6 +288,7 @@ public final class Validation {
                 before != null && !DeviceRequests.boots(before) && vm.requested() != RequestedState.STARTED;
         Rejected basics = Rejected.first(
                 name(vm.name()),
+                Architectures.refusal(turn.cluster(), vm),
                 range("cpuCores", vm.cpuCores(), 1, 4096),
                 range("memoryBytes", vm.memoryBytes(), SMALLEST_MEMORY_BYTES, LARGEST_MEMORY_BYTES),
                 range("ha.maxRestarts", vm.ha().maxRestarts(), 0, 100),

@@ -7,6 +7,7 @@ import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.GuestFences;
@@ -158,6 +159,9 @@ final class VmRequests {
         turn.clear(Message.ALARM_VOLUME_SHARED, id.value());
         Unverified.removed(turn, id);
         turn.clear(Message.ALARM_SCHEDULE, id.value());
+        if (turn.vms().isEmpty()) {
+            Architectures.review(turn);
+        }
         SharedVolumes.changed(turn);
         return null;
     }

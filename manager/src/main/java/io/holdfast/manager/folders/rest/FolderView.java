@@ -35,6 +35,7 @@ final class FolderView {
                 .path(tree.path(folder.id()))
                 .parent(References.folder(tree, state, folder.parent()))
                 .cluster(References.cluster(state))
+                .architecture(state.cluster().architecture().code())
                 .quota(new Api.Quota()
                         .vms(quota.vms())
                         .cpuCores(quota.cpuCores())
