@@ -47,7 +47,7 @@ SETTINGS = {
     "notes": Setting("notes"),
     "contact": Setting("contact"),
     "firmware": Setting("hardware.firmware", choices=("bios", "uefi", "secure-boot")),
-    "machine": Setting("hardware.machine", choices=("q35", "pc")),
+    "machine": Setting("hardware.machine", choices=("q35", "pc", "virt")),
     "tpm": Setting("hardware.tpm", "bool"),
     "windows": Setting("hardware.windows", "bool"),
     "boot_order": Setting("hardware.bootOrder", "list", ("disk", "cdrom", "network")),

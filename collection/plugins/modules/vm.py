@@ -35,7 +35,7 @@ options:
   notes: {description: Any text., type: str}
   contact: {description: Whom to ask about it., type: str}
   firmware: {description: Set when it is made., type: str, choices: [bios, uefi, secure-boot]}
-  machine: {description: Set when it is made., type: str, choices: [q35, pc]}
+  machine: {description: Set when it is made., type: str, choices: [q35, pc, virt]}
   encrypted: {description: Its disks and its TPM state are encrypted. Set when it is made., type: bool}
   tpm: {description: It has a TPM 2.0., type: bool}
   windows: {description: Its hardware suits Windows., type: bool}

@@ -30,6 +30,8 @@ export function ClusterCpu({ cluster }: { cluster: Cluster }) {
     refetchInterval: refreshMillis,
   });
   if (!data) return error ? <LoadFailure error={error} onRetry={() => refetch()} /> : <Skeleton active />;
+  const isArm = data.architecture === "aarch64";
+  const whyNone = isArm ? "clusterCpu.arm" : "clusterCpu.none";
   const raise = (
     <Button size="small" onClick={() => setRaising(true)}>
       {words.t("clusterCpu.raise")}
@@ -44,8 +46,8 @@ export function ClusterCpu({ cluster }: { cluster: Cluster }) {
       {data.restartsForQemu10.length ? (
         <Alert type="info" showIcon title={words.t("clusterCpu.debian13", { names: names(data.restartsForQemu10) })} />
       ) : null}
-      <Panel title={words.t("clusterCpu.baseline")} extra={mayRaise ? raise : null}>
-        <p className="muted">{words.t(data.baselines.length ? "clusterCpu.explained" : "clusterCpu.none")}</p>
+      <Panel title={words.t("clusterCpu.baseline")} extra={mayRaise && !isArm ? raise : null}>
+        <p className="muted">{words.t(data.baselines.length ? "clusterCpu.explained" : whyNone)}</p>
         {data.baselines.map((baseline) => (
           <Baseline key={baseline.vendor} baseline={baseline} />
         ))}

@@ -48,7 +48,7 @@ export function ClusterDetailPage() {
   return (
     <ThingPage
       title={cluster.name}
-      subtitle={words.t("thing.cluster")}
+      subtitle={[words.t("thing.cluster"), cluster.architecture].filter(Boolean).join(" · ")}
       actions={<ActionBar actions={actions} things={[cluster]} />}
       tabs={[
         { key: "summary", label: words.t("thing.summary"), children: <ClusterSummary cluster={cluster} /> },

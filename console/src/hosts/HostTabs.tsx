@@ -73,6 +73,7 @@ export function HostSummary({ host, raw }: Props) {
               </HostLink>,
             ],
             ...(raw.moveAddress ? [[words.t("health.moveAddress"), raw.moveAddress] as const] : []),
+            [words.t("hostPage.architecture"), host.architecture],
             [words.t("hostPage.accelerator"), accelerator],
             [words.t("hostPage.rack"), raw.rack],
             [words.t("hostPage.site"), raw.site],

@@ -27,6 +27,7 @@ export const clusterEn = {
     baseline: "CPU baseline",
     explained:
       "Guests with the CPU model “Cluster baseline” get this CPU at their start, so that they can migrate live to every host.",
+    arm: "ARM64 has no CPU baseline. A guest gets the CPU of its host, and migrates live only to an equal one.",
     none: "No host with KVM has told its CPU. Emulated guests need no baseline.",
     vendor: "Vendor",
     features: "Features",
@@ -226,6 +227,7 @@ export const clusterZh: typeof clusterEn = {
     tab: "CPU",
     baseline: "CPU 基线",
     explained: "CPU 型号为“集群基线”的虚拟机在启动时获得此 CPU，因此可以热迁移到所有主机。",
+    arm: "ARM64 没有 CPU 基线。虚拟机直接使用所在主机的 CPU，只能热迁移到 CPU 相同的主机。",
     none: "尚无启用 KVM 的主机上报 CPU。模拟运行的虚拟机不需要基线。",
     vendor: "厂商",
     features: "特性",

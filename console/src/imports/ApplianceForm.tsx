@@ -2,7 +2,7 @@ import { Alert, Checkbox, Form, InputNumber, Select } from "antd";
 import { useNetworks } from "../api/hosts";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import { firmwares } from "../vms/firmwares";
+import { armFirmwares, firmwares } from "../vms/firmwares";
 import { bytesOf, gib, sizeRules } from "../vms/sizes";
 import type { ApplianceVm } from "./appliance";
 import { TargetForm } from "./TargetForm";
@@ -74,7 +74,7 @@ export function ApplianceForm({ source, isBusy, onImport }: Props) {
         </Form.Item>
       </div>
       <Form.Item name="firmware" label={words.t("newVm.firmware")} initialValue={source.hardware.firmware}>
-        <Select options={firmwares} />
+        <Select options={source.hardware.machine === "virt" ? armFirmwares : firmwares} />
       </Form.Item>
       {disks.length > 0 ? <Form.Item label={words.t("imports.disks")}>{lines(disks)}</Form.Item> : null}
       {notes.size > 0 ? (

@@ -61,6 +61,7 @@ export interface Host {
   memory: Capacity;
   /** `kvm` or `tcg`. */
   accelerator: string | null;
+  architecture?: string;
   /** With those that are moving there. */
   vmCount: number;
   rack: string;
@@ -222,6 +223,7 @@ export interface Alarm {
 export interface Cluster {
   id: string;
   name: string;
+  architecture?: Schemas["Architecture"];
   /** Those that any of its hosts has. */
   networks: readonly string[];
   racks: readonly string[];

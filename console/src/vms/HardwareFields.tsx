@@ -7,6 +7,8 @@ const bootDevices = ["disk", "cdrom", "network"] as const;
 /** Boot order, machine version, CPU model, devices and TPM, as the fields below `hardware` of a form; and nesting. */
 export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardware"]; disks: Schemas["Disk"][] }) {
   const words = useWords();
+  const isArm = hardware.machine === "virt";
+  const buses = ["virtio-scsi", "virtio-blk", ...(isArm ? [] : ["sata"])];
   return (
     <>
       <Space align="start" wrap>
@@ -34,7 +36,7 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
             ]}
           />
         </Form.Item>
-        <Form.Item name={["hardware", "cpuModel"]} label={words.t("hardware.cpuModel")}>
+        <Form.Item name={["hardware", "cpuModel"]} hidden={isArm} label={words.t("hardware.cpuModel")}>
           <Select
             style={{ width: 250 }}
             options={[
@@ -47,16 +49,16 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
           />
         </Form.Item>
         <Form.Item name={["hardware", "diskBus"]} label={words.t("hardware.diskBus")}>
-          <Select style={{ width: 146 }} options={["virtio-scsi", "virtio-blk", "sata"].map((value) => ({ value }))} />
+          <Select style={{ width: 146 }} options={buses.map((value) => ({ value }))} />
         </Form.Item>
-        <Form.Item name={["hardware", "nicModel"]} label={words.t("hardware.nicModel")}>
+        <Form.Item name={["hardware", "nicModel"]} hidden={isArm} label={words.t("hardware.nicModel")}>
           <Select style={{ width: 146 }} options={["virtio", "e1000e"].map((value) => ({ value }))} />
         </Form.Item>
       </Space>
-      <Form.Item name={["hardware", "windows"]} valuePropName="checked" noStyle>
+      <Form.Item name={["hardware", "windows"]} hidden={isArm} valuePropName="checked" noStyle>
         <Checkbox>{words.t("hardware.windows")}</Checkbox>
       </Form.Item>
-      <Form.Item name={["hardware", "tpm"]} valuePropName="checked" extra={words.t("hardware.tpmHint")}>
+      <Form.Item name={["hardware", "tpm"]} valuePropName="checked" extra={isArm ? null : words.t("hardware.tpmHint")}>
         <Checkbox disabled={hardware.firmware === "bios"}>{words.t("hardware.tpm")}</Checkbox>
       </Form.Item>
       {hardware.firmware === "secure-boot" ? (
@@ -68,7 +70,12 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
           <Checkbox>{words.t("hardware.secureBoot2023")}</Checkbox>
         </Form.Item>
       ) : null}
-      <Form.Item name="nestedVirtualization" valuePropName="checked" extra={words.t("hardware.nestedHint")}>
+      <Form.Item
+        name="nestedVirtualization"
+        hidden={isArm}
+        valuePropName="checked"
+        extra={words.t("hardware.nestedHint")}
+      >
         <Checkbox>{words.t("hardware.nested")}</Checkbox>
       </Form.Item>
     </>

@@ -13,7 +13,7 @@ import { placeOfFolder, useFolders } from "../folders/folders";
 import { useFormats } from "../i18n/format";
 import { useImages, useUnusedVolumes, type Volume, volumeKind } from "../storage/volumes";
 import { DisplayNameField } from "./DisplayNameField";
-import { firmwares } from "./firmwares";
+import { armFirmwares, firmwares } from "./firmwares";
 import { type Guest, GuestFields, guestRequest } from "./GuestFields";
 import { bytesOf, gib, sizeRules } from "./sizes";
 import { isWhole, otherDisks } from "./templates";
@@ -122,11 +122,12 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
   const formats = useFormats();
   const [form] = Form.useForm<Wanted>();
   const outcome = useOutcome();
-  const { stores, networksOf } = useSupplies(folder, cluster);
+  const { stores, networksOf, isArm } = useSupplies(folder, cluster);
   const storeId = Form.useWatch("datastore", form);
   const clusterOf = (id: string | undefined) => (stores?.find((store) => store.id === id) ?? stores?.[0])?.cluster.id;
   const clusterId = clusterOf(storeId);
   const networks = networksOf(clusterId);
+  const usualFirmware = (id: string | undefined) => (isArm(id) ? "uefi" : "bios");
   const isStarted = Form.useWatch("isStarted", form) ?? true;
   const volumes = useImages();
   const images = (volumes.data ?? []).filter(isWhole);
@@ -138,7 +139,8 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
     const os = systems.data?.find((one) => one.id === id);
     if (!os) return;
     if (os.windows && form.getFieldValue("way") === "cloudInit") form.setFieldValue("way", "none");
-    const { cpuCores, firmware, tpm } = os;
+    const { cpuCores, tpm } = os;
+    const firmware = isArm(clusterId) ? "uefi" : os.firmware;
     form.setFieldsValue({ cpuCores, firmware, tpm, memoryGib: os.memoryBytes / gib, diskGib: os.diskBytes / gib });
   };
   const valuesOf = (image: Volume | undefined): Partial<Wanted> => {
@@ -232,7 +234,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             diskGib: 20,
             datastore: stores[0]?.id,
             network: networks[0],
-            firmware: "bios",
+            firmware: usualFirmware(clusterId),
             folder,
             isStarted: true,
             ...valuesOf(deployed),
@@ -264,7 +266,9 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
                 showSearch={{ optionFilterProp: "label" }}
                 placeholder={words.t("hardware.systemHint")}
                 loading={systems.isPending}
-                options={(systems.data ?? []).map((os) => ({ value: os.id, label: os.name }))}
+                options={(systems.data ?? [])
+                  .filter((os) => !(os.windows && isArm(clusterId)))
+                  .map((os) => ({ value: os.id, label: os.name }))}
                 onChange={suit}
               />
             </Form.Item>
@@ -311,6 +315,8 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
                   // Folders and networks belong to one cluster.
                   if (clusterOf(id) !== clusterId)
                     form.setFieldsValue({ folder: null, network: networksOf(clusterOf(id))[0] });
+                  if (isArm(clusterOf(id)) !== isArm(clusterId))
+                    form.setFieldsValue({ firmware: usualFirmware(clusterOf(id)), tpm: false, system: undefined });
                 }}
               />
             </Form.Item>
@@ -319,7 +325,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             </Form.Item>
             {template ? null : (
               <Form.Item name="firmware" label={words.t("newVm.firmware")}>
-                <Select options={firmwares} />
+                <Select options={isArm(clusterId) ? armFirmwares : firmwares} />
               </Form.Item>
             )}
           </div>
@@ -333,7 +339,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             </Form.Item>
           ))}
           {template ? null : (
-            <Form.Item name="tpm" valuePropName="checked" extra={words.t("hardware.tpmHint")}>
+            <Form.Item name="tpm" valuePropName="checked" extra={isArm(clusterId) ? null : words.t("hardware.tpmHint")}>
               <Checkbox
                 onChange={(event) => {
                   if (event.target.checked && form.getFieldValue("firmware") === "bios")

@@ -125,6 +125,7 @@ function Resources({ detail }: Props) {
         [words.t("table.disks"), disks.length ? disks : words.t("table.none")],
         [words.t("page.encryption"), words.t(`encryption.${detail.encryption ?? "none"}`)],
         [words.t("vmHardware.cards"), cards.length ? cards : words.t("table.none")],
+        [words.t("hostPage.architecture"), detail.hardware?.machine === "virt" ? "aarch64" : "x86_64"],
         [words.t("newVm.firmware"), firmwares.find(({ value }) => value === detail.hardware?.firmware)?.label],
       ]}
     />

@@ -40,7 +40,11 @@ export function TuningForm({ vm, may, tuning }: Props & { tuning: Schemas["Tunin
         <Form.Item {...item("numaNodes")} rules={[{ required: true, type: "integer", min: 1, max: 8 }]}>
           <InputNumber />
         </Form.Item>
-        <Form.Item {...item("maxCpuCores")} rules={whole}>
+        <Form.Item
+          {...item("maxCpuCores")}
+          hidden={vm.hardware?.machine === "virt" && !tuning.maxCpuCores}
+          rules={whole}
+        >
           <InputNumber placeholder={words.t("tuning.off")} />
         </Form.Item>
         <Form.Item {...item("maxMemory")} rules={amount}>

@@ -4,3 +4,5 @@ export const firmwares = [
   { value: "uefi", label: "UEFI" },
   { value: "secure-boot", label: "UEFI, Secure Boot" },
 ];
+
+export const armFirmwares = firmwares.filter(({ value }) => value === "uefi");

@@ -8,6 +8,7 @@ interface Supplies {
   /** Undefined while they are not known. */
   stores: (Schemas["Reference"] & { cluster: Schemas["Reference"] })[] | undefined;
   networksOf: (cluster: string | undefined) => readonly string[];
+  isArm: (cluster: string | undefined) => boolean;
 }
 
 /** Where disks can be made, and what cards can join. Whoever has a role on a folder alone learns it from the folder. */
@@ -26,6 +27,7 @@ export function useSupplies(folder: string | null | undefined, cluster?: string)
     return {
       stores: data?.datastores?.map((store) => ({ ...store, cluster: data.cluster })),
       networksOf: () => data?.networks ?? [],
+      isArm: () => data?.architecture === "aarch64",
     };
   }
   const isOffered = ({ id, cluster: its }: { id: string; cluster: Schemas["Reference"] }) =>
@@ -33,5 +35,6 @@ export function useSupplies(folder: string | null | undefined, cluster?: string)
   return {
     stores: isKnown ? directories?.filter(isOffered) : undefined,
     networksOf: (wanted) => data?.networks ?? clusters.find(({ id }) => id === wanted)?.networks ?? [],
+    isArm: (wanted) => clusters.find(({ id }) => id === wanted)?.architecture === "aarch64",
   };
 }

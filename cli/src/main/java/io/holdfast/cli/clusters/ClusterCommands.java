@@ -40,13 +40,14 @@ public final class ClusterCommands implements Runnable {
     int list() {
         Session session = root.session();
         return session.show(session.api().get("/clusters"), Api.ListClustersAnswer::new, answer -> {
-            Table table = session.table("name", "leaseProfile", ">expiry", "withoutWatchdog");
+            Table table = session.table("name", "leaseProfile", ">expiry", "withoutWatchdog", "architecture");
             for (Api.Cluster cluster : NameOrder.byName(answer.items(), Api.Cluster::name)) {
                 table.row(
                         View.value(cluster.name()),
                         View.value(cluster.lease().profile()),
                         Cell.of(cluster.lease().expiryMillis() + " ms"),
-                        View.yesNo(session, cluster.acceptWithoutWatchdog()));
+                        View.yesNo(session, cluster.acceptWithoutWatchdog()),
+                        View.value(cluster.architecture()));
             }
             table.print(session.terminal(), session.words().of("none.clusters"));
         });
@@ -429,6 +430,7 @@ public final class ClusterCommands implements Runnable {
         session.details()
                 .add("name", cluster.name())
                 .add("id", cluster.id())
+                .add("architecture", cluster.architecture())
                 .add("leaseProfile", cluster.lease().profile())
                 .add("renew", cluster.lease().renewMillis() + " ms")
                 .add("loss", cluster.lease().lossMillis() + " ms")

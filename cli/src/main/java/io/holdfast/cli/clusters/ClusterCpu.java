@@ -46,7 +46,7 @@ record ClusterCpu(Session session, String cluster) {
                     View.yesNo(session, baseline.pinned()),
                     View.value(String.join(" ", baseline.gains())));
         }
-        baselines.print(session.terminal(), words.of("cpu.none"));
+        baselines.print(session.terminal(), words.of(cpu.architecture().equals("aarch64") ? "cpu.arm" : "cpu.none"));
         Table hosts = session.table("host", "cpuVendor", "qemu", "libvirt", ">cpuFeatures", "cpuLacks");
         for (Api.HostCpu host : NameOrder.byName(cpu.hosts(), one -> one.host().name())) {
             hosts.row(

@@ -74,6 +74,7 @@ final class HostView {
                 .add("watchdog", watchdog(session, host.watchdog()))
                 .add("cpu", cores(host.capacity()))
                 .add("memory", memory(host))
+                .add("architecture", host.architecture())
                 .add("accelerator", host.capacity().accelerator())
                 .add("networks", networks(host.networks()))
                 .add("leaseSlot", String.valueOf(host.leaseSlot()))

@@ -91,7 +91,8 @@ public final class VmCommands implements Runnable {
             @Option(names = "--drivers", paramLabel = "IMAGE", description = "For Windows: the virtio drivers ISO")
                     @Nullable
                     String drivers,
-            @Option(names = "--firmware", paramLabel = "KIND", description = "bios, uefi or secure-boot") @Nullable
+            @Option(names = "--firmware", paramLabel = "KIND", description = "bios, uefi or secure-boot; ARM64: uefi")
+                    @Nullable
                     String chosenFirmware,
             @Option(names = "--nic", paramLabel = "NETWORK[=MAC]", description = "May be repeated") @Nullable
                     List<String> nics,
@@ -131,12 +132,12 @@ public final class VmCommands implements Runnable {
         body.restart(!noRestart).limits(limits.given());
         Session session = root.session();
         Api.NewHardware hardware = new Api.NewHardware();
-        if (cdrom != null || chosenFirmware != null || !firmware.equals("bios")) {
-            hardware.firmware(firmware)
-                    .tpm(os.tpm() && !firmware.equals("bios") ? true : null)
-                    .disc(disc(session, cdrom));
+        // BIOS is left to the manager's default, which is UEFI on ARM64.
+        if (chosenFirmware != null || !firmware.equals("bios")) {
+            hardware.firmware(firmware).tpm(os.tpm() && !firmware.equals("bios") ? true : null);
         }
-        hardware.windows(os.windows() ? true : null)
+        hardware.disc(disc(session, cdrom))
+                .windows(os.windows() ? true : null)
                 .drivers(disc(session, drivers))
                 .setAll(devices.given());
         body.hardware(hardware.json().isEmpty() ? null : hardware).setAll(settings.given());

@@ -72,7 +72,7 @@ final class VmSchema {
                             .kept()
                             .at("/hardware/firmware"),
                     text("machine", "Set when it is made.")
-                            .oneOf("q35", "pc")
+                            .oneOf("q35", "pc", "virt")
                             .kept()
                             .at("/hardware/machine"),
                     flag("encrypted", "Its disks and its TPM state are encrypted. Set when it is made.")
