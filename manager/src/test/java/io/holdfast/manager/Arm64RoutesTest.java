@@ -38,7 +38,11 @@ class Arm64RoutesTest extends BackupRoutesRig {
                 201,
                 "POST",
                 "/vms",
-                "{'name': 'app', 'cluster': 'arm', 'cpuCores': 1, 'memoryBytes': 67108864, 'hardware': {'tpm': true}, 'disks': [{'datastore': 'armstore', 'sizeBytes': 1048576}]}");
+                "{'name': 'app', 'cpuCores': 1, 'memoryBytes': 67108864, 'hardware': {'tpm': true}, 'disks': [{'datastore': 'armstore', 'sizeBytes': 1048576}]}");
+        assertThat(send(201, "POST", "/vms", "{'name': 'twin', 'copyOf': 'app'}")
+                        .at("/cluster/name")
+                        .asText())
+                .isEqualTo("arm");
         until(() -> manager.post("/vms/app/actions/start", "").status() == 202);
         until(() -> manager.get("/vms/app").body().path("state").asText().equals("running"));
         assertThat(started.getFirst().getMachine()).isEqualTo(Machine.VIRT_TPM);

@@ -107,10 +107,6 @@ public final class ImportCommand implements Callable<Integer> {
     @Nullable
     String firmware;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Of the datastore, where there are several")
-    @Nullable
-    String cluster;
-
     @Mixin
     VmHardware devices = new VmHardware();
 
@@ -243,10 +239,7 @@ public final class ImportCommand implements Callable<Integer> {
             if (source.disks().stream().anyMatch(disk -> disk.file().isEmpty())) {
                 throw root.wrong("drivers can't be installed where a disk is empty; import it without them");
             }
-            var question = new Api.PreviewDriversRequest()
-                    .cluster(cluster)
-                    .datastore(store)
-                    .virtioWin(drivers.disc());
+            var question = new Api.PreviewDriversRequest().datastore(store).virtioWin(drivers.disc());
             session.api().post("/imports/drivers/preview", question.json());
         }
         Api.NewVm body = body(session, source)
@@ -323,7 +316,6 @@ public final class ImportCommand implements Callable<Integer> {
                 .cpuCores(cpuCores != null ? cpuCores : source.cpuCores())
                 .memoryBytes(memory != null ? root.size("--memory", memory, Bytes::ofDevice) : source.memoryBytes())
                 .nics(cards.isEmpty() ? null : cards)
-                .cluster(cluster)
                 .encrypted(encryption.given())
                 .hardware(hardware);
     }

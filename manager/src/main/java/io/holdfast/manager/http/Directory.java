@@ -96,19 +96,44 @@ public final class Directory {
         return allowed.size() == 1 ? allowed.getFirst().cluster().id().value() : "default";
     }
 
-    /** The cluster that a body names, else the usual one. */
+    /** The cluster that a body names, else the only one that has what the body builds on, else the usual one. */
     public ClusterLoop clusterOf(Fields fields) {
         if (!fields.isNull("cluster")) {
             return cluster("cluster", fields.text("cluster"));
         }
-        List<String> names = Rights.present().among(clusters.states()).stream()
-                .map(state -> state.cluster().name())
-                .sorted()
-                .toList();
+        List<State> seen = Rights.present().among(clusters.states());
+        List<State> fitting = seen.size() < 2
+                ? List.of()
+                : seen.stream().filter(state -> hasSource(state, fields)).toList();
+        if (fitting.size() == 1) {
+            return cluster("cluster", fitting.getFirst().cluster().id().value());
+        }
+        List<String> names =
+                seen.stream().map(state -> state.cluster().name()).sorted().toList();
         if (names.size() > 1 && !names.contains("default")) {
             throw ProblemException.about("cluster", InventoryProblem.CLUSTER_NEEDED, String.join(", ", names));
         }
         return cluster("cluster", usualCluster());
+    }
+
+    /** Whether it has the body's datastore, or else its original VM or its template. */
+    private static boolean hasSource(State state, Fields fields) {
+        try {
+            if (fields.peek("/datastore") instanceof String name) {
+                datastoreIn(state, "", name);
+            } else if (fields.peek("/disks/0/datastore") instanceof String name) {
+                datastoreIn(state, "", name);
+            } else if (fields.peek("/copyOf") instanceof String name) {
+                vmIn(state, "", name);
+            } else if (fields.peek("/template") instanceof String name) {
+                volumeIn(state, "", name);
+            } else {
+                return false;
+            }
+            return true;
+        } catch (ProblemException unknown) {
+            return false;
+        }
     }
 
     public Found<Host> host(String nameOrId) {

@@ -94,6 +94,11 @@ public final class Fields {
         return object.has(name);
     }
 
+    /** The text at this JSON pointer, without making its field a known one. Null: there is none. */
+    public @Nullable String peek(String pointer) {
+        return object.at(pointer).textValue();
+    }
+
     /** The field is null, or left out. */
     public boolean isNull(String name) {
         return node(name) == null;
