@@ -26,7 +26,8 @@ public record PairOffer(String manager, String peer, String address, String arbi
     private static final int SERVERS = 3;
 
     /**
-     * Empty: there are too few hosts, or a machine without an agent manages.
+     * Empty: there are too few hosts, none has the architecture of the one that manages, or a machine without an agent
+     * manages.
      *
      * @param connected hosts as the API shows them, in the order in which they are taken
      * @param manages whether this is an address of the node that manages
@@ -39,9 +40,14 @@ public record PairOffer(String manager, String peer, String address, String arbi
         if (manager.isEmpty() || connected.size() < SERVERS) {
             return Optional.empty();
         }
-        Api.Host peer = others.get(0);
-        return Optional.of(new PairOffer(
-                manager.get().name(), peer.name(), peer.address(), others.get(1).name()));
+        for (int index = 0; index < others.size(); index++) {
+            Api.Host peer = others.get(index);
+            if (peer.architecture().equals(manager.get().architecture())) {
+                String arbiter = others.get(index == 0 ? 1 : 0).name();
+                return Optional.of(new PairOffer(manager.get().name(), peer.name(), peer.address(), arbiter));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The one that the manager of this machine makes now. @throws IOException it makes none, and why */

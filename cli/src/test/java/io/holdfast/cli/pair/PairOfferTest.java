@@ -23,6 +23,15 @@ class PairOfferTest {
     }
 
     @Test
+    void theSecondNodeHasTheArchitectureOfTheFirst() {
+        List<Api.Host> mixed = List.of(
+                host(1).architecture("x86_64"), host(2).architecture("aarch64"), host(3).architecture("x86_64"));
+        assertThat(PairOffer.of(mixed, "10.0.0.1"::equals))
+                .contains(new PairOffer("server1", "server3", "10.0.0.3", "server2"));
+        assertThat(PairOffer.of(mixed, "10.0.0.2"::equals)).isEmpty();
+    }
+
+    @Test
     void twoHostsAreTooFewAndAMachineWithoutAgentIsNoHost() {
         assertThat(PairOffer.of(List.of(host(1), host(2)), "10.0.0.1"::equals)).isEmpty();
         assertThat(PairOffer.of(List.of(host(1), host(2), host(3)), "10.0.0.9"::equals))

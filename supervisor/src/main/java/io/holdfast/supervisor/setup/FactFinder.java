@@ -83,6 +83,7 @@ final class FactFinder {
                 networkInterface,
                 own.map(InterfaceAddress::getNetworkPrefixLength).orElse((short) 0),
                 version(),
+                architecture(),
                 clock.getAsLong(),
                 freeBytes(),
                 missing(role),
@@ -101,6 +102,10 @@ final class FactFinder {
         return node.name().isEmpty()
                 ? Files.readString(Path.of("/proc/sys/kernel/hostname")).strip()
                 : node.name();
+    }
+
+    static String architecture() {
+        return System.getProperty("os.arch", "");
     }
 
     /** Of this build. */

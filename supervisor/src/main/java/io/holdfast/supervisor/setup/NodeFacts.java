@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param networkInterface that carries the address; empty when none does
  * @param prefixLength of the address's network
  * @param version of the program
+ * @param architecture as Java names it
  * @param clockMillis its wall clock
  * @param freeBytes where the database goes
  * @param missing programs that it lacks
@@ -27,6 +28,7 @@ record NodeFacts(
         String networkInterface,
         int prefixLength,
         String version,
+        String architecture,
         long clockMillis,
         long freeBytes,
         List<String> missing,
@@ -43,6 +45,7 @@ record NodeFacts(
         map.put("interface", networkInterface);
         map.put("prefix-length", Integer.toString(prefixLength));
         map.put("version", version);
+        map.put("architecture", architecture);
         map.put("clock-millis", Long.toString(clockMillis));
         map.put("free-bytes", Long.toString(freeBytes));
         map.put("missing", String.join(" ", missing));
@@ -64,6 +67,8 @@ record NodeFacts(
                 text(map, "interface"),
                 Integer.parseInt(text(map, "prefix-length")),
                 text(map, "version"),
+                // Older versions ran on no other.
+                map.getOrDefault("architecture", "amd64"),
                 Long.parseLong(text(map, "clock-millis")),
                 Long.parseLong(text(map, "free-bytes")),
                 words(map, "missing"),

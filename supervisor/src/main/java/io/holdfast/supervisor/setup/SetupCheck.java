@@ -83,6 +83,7 @@ final class SetupCheck {
         }
         machine(refusals, first, first.version(), Duration.ZERO, LEAST_FREE_BYTES);
         machine(refusals, second, first.version(), found.skews().second(), LEAST_FREE_BYTES);
+        architecture(refusals, second, first.architecture());
         found.arbiter()
                 .ifPresent(arbiter -> machine(
                         refusals, arbiter, first.version(), found.skews().arbiter(), 0));
@@ -106,11 +107,19 @@ final class SetupCheck {
             refusals.add(Refusal.of(SetupProblem.SAME_NAME, own.node()));
         }
         machine(refusals, spare, version, skew, LEAST_FREE_BYTES);
+        architecture(refusals, spare, FactFinder.architecture());
         network(refusals, own.vip().cidr(), spare);
         if (spare.managedHosts() > 0) {
             refusals.add(Refusal.of(SetupProblem.MANAGES_HOSTS, label(spare), spare.managedHosts()));
         }
         return refusals;
+    }
+
+    /** One archive upgrades both nodes. The arbiter may differ. */
+    private static void architecture(List<Refusal> refusals, NodeFacts node, String own) {
+        if (!node.architecture().equals(own)) {
+            refusals.add(Refusal.of(SetupProblem.ARCHITECTURE, label(node), node.architecture(), own));
+        }
     }
 
     private static void machine(

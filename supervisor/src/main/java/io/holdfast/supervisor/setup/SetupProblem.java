@@ -21,6 +21,9 @@ enum SetupProblem {
     VERSION(
             "{0} has version {1}, this node has {2}. Install the same version on both.",
             "{0} 的版本为 {1}，本节点为 {2}。请在两个节点上安装相同的版本。"),
+    ARCHITECTURE(
+            "{0} is {1}, this node is {2}. Take a server of the same architecture.",
+            "{0} 的架构为 {1}，本节点为 {2}。请选用相同架构的服务器。"),
     SAME_NAME(
             "Both nodes are called {0}. Give the other one a name of its own: node.name in its node.properties.",
             "两个节点都名为 {0}。请在另一个节点的 node.properties 中用 node.name 设置不同的名称。"),

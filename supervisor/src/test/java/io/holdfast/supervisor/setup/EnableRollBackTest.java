@@ -62,6 +62,7 @@ final class EnableRollBackTest {
                                     "eth0",
                                     24,
                                     "1",
+                                    "amd64",
                                     System.currentTimeMillis(),
                                     1L << 40,
                                     List.of(),

@@ -28,7 +28,8 @@ class SetupCheckTest {
 
     private static Map<String, String> good(String name, String address) {
         Map<String, String> map = new TreeMap<>(new NodeFacts(
-                        name, address, "eth0", 24, "0.1.0", 0, 2L << 30, List.of(), List.of(), List.of(), 0, "", false)
+                        name, address, "eth0", 24, "0.1.0", "amd64", 0, 2L << 30, List.of(), List.of(), List.of(), 0,
+                        "", false)
                 .toMap());
         return map;
     }
@@ -58,6 +59,7 @@ class SetupCheckTest {
     @ParameterizedTest
     @CsvSource({
         "version, 0.0.9, VERSION, same version",
+        "architecture, aarch64, ARCHITECTURE, same architecture",
         "name, mn1, SAME_NAME, node.name",
         "interface, '', NO_ADDRESS, management network",
         "free-bytes, 1000000, DISK, Make room",
