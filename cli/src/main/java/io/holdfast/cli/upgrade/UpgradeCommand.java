@@ -49,7 +49,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     private static final Duration MANAGER_LIMIT = Duration.ofMinutes(3);
 
     private final Holdfast root;
-    /** Of the hosts that let root not in. */
+    /** Of the hosts that let root not in, or for which there are no packages. */
     private final List<String> refusals = new ArrayList<>();
 
     /** A preview has none. */
@@ -57,7 +57,7 @@ public final class UpgradeCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "FOLDER",
-            description = "The packages of the new version: holdfast-{cli,host,manager}_VERSION_amd64.deb")
+            description = "The packages of the new version: holdfast-{cli,host,manager}_VERSION_*.deb")
     private Path folder = Path.of("");
 
     @Option(
@@ -79,7 +79,7 @@ public final class UpgradeCommand implements Callable<Integer> {
         Session session = root.session();
         UpgradePackages packages = UpgradePackages.in(folder);
         Api.ManagementStatus management = session.api().read("/management", Api.ManagementStatus::new);
-        requireSsh(session, packages);
+        requireAccessAndPackages(session, packages);
         if (preview) {
             return upgrade(session, management, packages);
         }
@@ -115,11 +115,14 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
 
     /** Before the first machine changes. A host that is away is left to {@link #isWell}. */
-    private void requireSsh(Session session, UpgradePackages packages) throws IOException {
+    private void requireAccessAndPackages(Session session, UpgradePackages packages) throws IOException {
         for (Api.Host host : due(session, packages)) {
             if (host.state().equals("ok")) {
                 try {
-                    RootShell.at(root::environment, host.address()).run("true");
+                    String architecture = UpgradePackages.architecture(RootShell.at(root::environment, host.address()));
+                    if (!packages.files().containsKey(architecture)) {
+                        refusals.add(session.words().of("upgrade.noPackages", host.name(), architecture));
+                    }
                 } catch (IOException closed) {
                     refusals.add(session.words().of("upgrade.noSsh", host.name(), String.valueOf(closed.getMessage())));
                 }

@@ -4,7 +4,10 @@ import io.holdfast.cli.client.RootShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -14,34 +17,65 @@ import java.util.stream.Stream;
 /**
  * The Debian packages of one version, as {@code ./holdfast package} makes them.
  *
- * @param files all of them
+ * @param files by Debian's name of their architecture
  */
-record UpgradePackages(String version, List<Path> files) {
+record UpgradePackages(String version, Map<String, List<Path>> files) {
 
-    private static final Pattern NAME = Pattern.compile("holdfast-(cli|host|manager)_([0-9A-Za-z.+~-]+)_amd64\\.deb");
-    private static final int KINDS = 3;
+    private static final Pattern NAME =
+            Pattern.compile("holdfast-(cli|host|manager)_([0-9A-Za-z.+~-]+)_(amd64|arm64)\\.deb");
+    private static final List<String> KINDS = List.of("cli", "host", "manager");
 
-    /** Those in this folder. @throws IOException they are not there, or of several versions; the text says so */
+    /**
+     * Those in this folder, and in its folder {@code arm64}.
+     *
+     * @throws IOException they are not there, or of several versions; the text says so
+     */
     static UpgradePackages in(Path folder) throws IOException {
         TreeSet<String> versions = new TreeSet<>();
-        List<Path> files;
-        try (Stream<Path> all = Files.list(folder)) {
-            files = all.filter(
-                            file -> NAME.matcher(file.getFileName().toString()).matches())
-                    .sorted()
-                    .toList();
+        Map<String, List<Path>> files = new TreeMap<>();
+        Map<String, List<String>> kinds = new TreeMap<>();
+        List<Path> all = new ArrayList<>(list(folder));
+        if (Files.isDirectory(folder.resolve("arm64"))) {
+            all.addAll(list(folder.resolve("arm64")));
         }
-        for (Path file : files) {
+        for (Path file : all) {
             Matcher name = NAME.matcher(file.getFileName().toString());
             if (name.matches()) {
                 versions.add(name.group(2));
+                kinds.computeIfAbsent(name.group(3), _ -> new ArrayList<>()).add(name.group(1));
+                files.computeIfAbsent(name.group(3), _ -> new ArrayList<>()).add(file);
             }
         }
-        if (versions.size() != 1 || files.size() != KINDS) {
+        if (versions.size() != 1 || !kinds.values().stream().allMatch(KINDS::equals)) {
             throw new IOException(folder + " must hold holdfast-cli, holdfast-host and holdfast-manager of one version,"
-                    + " but holds " + files.stream().map(Path::getFileName).toList());
+                    + " but holds "
+                    + files.values().stream()
+                            .flatMap(List::stream)
+                            .map(folder::relativize)
+                            .toList());
         }
         return new UpgradePackages(versions.first(), files);
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.sorted().toList();
+        }
+    }
+
+    /** Debian's name for the architecture of that machine. */
+    static String architecture(RootShell shell) throws IOException {
+        // ssh may add a banner or a warning.
+        return shell.run("uname -m").lines().anyMatch("aarch64"::equals) ? "arm64" : "amd64";
+    }
+
+    private List<Path> filesFor(RootShell shell) throws IOException {
+        String architecture = architecture(shell);
+        List<Path> fitting = files.get(architecture);
+        if (fitting == null) {
+            throw new IOException("the folder holds no packages for " + architecture);
+        }
+        return fitting;
     }
 
     /**
@@ -50,15 +84,14 @@ record UpgradePackages(String version, List<Path> files) {
      */
     Path archive() throws IOException {
         Path archive = Path.of("/var/cache/holdfast-upgrade/holdfast-" + version + ".tar.gz");
-        Path cli = files.stream()
+        RootShell here = RootShell.here(name -> "");
+        Path cli = filesFor(here).stream()
                 .filter(file -> file.getFileName().toString().startsWith("holdfast-cli_"))
                 .findFirst()
                 .orElseThrow();
-        RootShell.here(name -> "")
-                .run(ARCHIVE.replace(
-                                "@PACKAGE@", cli.toAbsolutePath().toString().replace("'", "'\\''"))
-                        .replace("@VERSION@", version)
-                        .replace("@ARCHIVE@", archive.toString()));
+        here.run(ARCHIVE.replace("@PACKAGE@", cli.toAbsolutePath().toString().replace("'", "'\\''"))
+                .replace("@VERSION@", version)
+                .replace("@ARCHIVE@", archive.toString()));
         return archive;
     }
 
@@ -76,10 +109,11 @@ record UpgradePackages(String version, List<Path> files) {
 
     /** Brings them to a machine, and installs those of which it has an older version. */
     void installOn(RootShell shell) throws IOException {
+        List<Path> fitting = filesFor(shell);
         // Its own: what a killed command has left running there still cleans up after itself.
         String folder = "/var/cache/holdfast-upgrade/" + UUID.randomUUID();
         shell.run("mkdir -p " + folder);
-        shell.bring(files, folder + "/");
+        shell.bring(fitting, folder + "/");
         shell.run(INSTALL.replace("@FOLDER@", folder).replace("@VERSION@", version));
     }
 
@@ -95,7 +129,7 @@ record UpgradePackages(String version, List<Path> files) {
             for package in holdfast-cli holdfast-manager holdfast-host; do
               case $(dpkg-query --show --showformat='${db:Status-Status}' $package 2>/dev/null || true) in
                 '' | not-installed | config-files) ;;
-                *) set -- "$@" @FOLDER@/${package}_@VERSION@_amd64.deb ;;
+                *) set -- "$@" @FOLDER@/${package}_@VERSION@_*.deb ;;
               esac
             done
             [ $# -gt 0 ] || { echo "no package of Holdfast is installed here: it was installed in another way"; exit 1; }

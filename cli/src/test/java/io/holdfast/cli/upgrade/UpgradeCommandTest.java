@@ -52,10 +52,11 @@ class UpgradeCommandTest {
                     touch "${0%/*}/$address"; echo "install $address" >>"${0%/*}/typed" ;;
                   *reboot-required*) test -e "${0%/*}/$address.reboot" ;;
                   *"systemctl reboot"*) rm "${0%/*}/$address.reboot"; echo "reboot $address" >>"${0%/*}/typed" ;;
+                  uname*) echo Welcome; cat "${0%/*}/$address.machine" 2>/dev/null || echo x86_64 ;;
                   test*) exit 1 ;;
                 esac
                 """);
-        script("scp", "exit 0");
+        script("scp", "echo \"$*\" >>\"$0.log\"");
         server.text("GET /management", 200, "{\"mode\":\"single\",\"nodes\":[{\"version\":\"2.0\"}]}")
                 .text("GET /status", 200, "{\"version\":\"2.0\"}");
         server.http().createContext("/api/v1/hosts", exchange -> {
@@ -227,6 +228,23 @@ class UpgradeCommandTest {
     void packagesOfTwoVersionsAreRefused() throws IOException {
         Files.createFile(folder.resolve("packages/holdfast-cli_3.0_amd64.deb"));
         assertThat(upgrade().err()).contains("of one version, but holds");
+    }
+
+    @Test
+    void eachHostGetsThePackagesOfItsArchitectureOrNoneIsTouched() throws IOException {
+        Files.writeString(folder.resolve("203.0.113.2.machine"), "aarch64\n");
+        assertThat(upgrade().err()).contains("host2 is arm64", "--arm64");
+        Path arm64 = Files.createDirectory(folder.resolve("packages/arm64"));
+        Files.createFile(arm64.resolve("holdfast-cli_2.0_arm64.deb"));
+        Files.createFile(arm64.resolve("holdfast-host_2.0_arm64.deb"));
+        assertThat(upgrade().err()).contains("must hold");
+        assertThat(typed).doesNotExist();
+
+        Files.createFile(arm64.resolve("holdfast-manager_2.0_arm64.deb"));
+        assertThat(upgrade().exitCode()).isZero();
+        List<String> copied = Files.readAllLines(folder.resolve("scp.log"));
+        assertThat(copied.getFirst()).contains("203.0.113.1", "_amd64.deb").doesNotContain("_arm64.deb");
+        assertThat(copied.getLast()).contains("203.0.113.2", "_arm64.deb").doesNotContain("_amd64.deb");
     }
 
     private void asksForReboot(boolean live) throws IOException {
