@@ -50,12 +50,20 @@ final class Components {
                 "platform",
                 "",
                 "openjdk",
-                System.getProperty("java.version"),
+                runtimeVersion(tree),
                 "GPL-2.0-only WITH Classpath-exception-2.0",
                 "pkg:generic/openjdk");
         Files.writeString(
                 tree.resolve("components.cdx.json"),
                 JSON.writerWithDefaultPrettyPrinter().writeValueAsString(list) + "\n");
+    }
+
+    private static String runtimeVersion(Path tree) throws IOException {
+        return Files.readAllLines(tree.resolve("java/release")).stream()
+                .filter(line -> line.startsWith("JAVA_VERSION="))
+                .map(line -> line.split("\"")[1])
+                .findFirst()
+                .orElseThrow();
     }
 
     private static List<Library> libraries(Path file) throws IOException {

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # debian.sh OUT [VERSION]: makes OUT/packages of OUT/holdfast-VERSION (distribution.sh): three Debian packages, and the lists and signature that make
 # the folder a repository for apt, on a web server or a USB stick. For Debian 12 and 13, amd64.
+# Those of OUT/arm64/holdfast-VERSION, for Debian 13, go to the folder arm64 of the same repository.
 #   holdfast-cli       the programs with their Java runtime, and the command line
 #   holdfast-manager   what a management node needs besides; starts the manager
 #   holdfast-host      what a hypervisor needs besides; the agent starts as soon as it has been enrolled
@@ -10,7 +11,6 @@ set -euo pipefail
 home=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 out=$(readlink -f "$1")
 version=${2:-$("$home/packaging/version.sh")}
-tree=$out/holdfast-$version
 repository=$out/packages
 work=$(mktemp -d "$out/debian.XXXXXX")
 trap 'rm -rf "$work"' EXIT
@@ -22,7 +22,7 @@ control() {
   cat >"$work/$1/DEBIAN/control" <<CONTROL
 Package: $1
 Version: $version
-Architecture: amd64
+Architecture: $architecture
 Maintainer: Holdfast <holdfast@localhost>
 Section: admin
 Priority: optional
@@ -48,33 +48,45 @@ manual() {
 }
 
 # What is suggested makes a pair: "holdfast ha enable" installs it, and "apt-get autoremove" leaves it while Holdfast is there.
-build() { dpkg-deb --root-owner-group -Zzstd -z3 --build "$work/$1" "$repository/$1_${version}_amd64.deb" >/dev/null; }
+build() { dpkg-deb --root-owner-group -Zzstd -z3 --build "$work/$1" "$folder/$1_${version}_$architecture.deb" >/dev/null; }
 
-[ -s "$tree/SHA256SUMS" ] || {
-  printf 'debian: %s is missing; run packaging/distribution.sh first\n' "$tree" >&2
+# packages ARCHITECTURE SUBFOLDER LIBRARIES QEMU FIRMWARE: all three, if their distribution has been made.
+packages() {
+  local architecture=$1 tree=$out/$2/holdfast-$version folder=$repository/$2 libraries=$3 qemu=$4 firmware=$5
+  [ -s "$tree/SHA256SUMS" ] || return 0
+  architectures+=("$architecture")
+  rm -rf "${work:?}"/*
+  mkdir -p "$folder" "$work/holdfast-cli/usr/share/holdfast"
+  cp -al "$tree" "$work/holdfast-cli/usr/share/holdfast/$version"
+  manual
+  install -D -m 644 -t "$work/holdfast-host/usr/lib/udev/rules.d" "$home/packaging/debian/57-holdfast.rules"
+  control holdfast-cli "$libraries"$'\nRecommends: bash-completion, less, man-db\nSuggests: mariadb-server, mariadb-backup, galera-4, keepalived' 'Holdfast: the command line, and the programs with their own Java runtime'
+  # A host needs them, too: it may become a node of a pair or a spare, and never gets the manager's package.
+  managing='ipmitool, gpg, gpg-agent, osinfo-db'
+  outlets='fence-agents, snmp, telnet'
+  control holdfast-manager "holdfast-cli (= $version), $managing"$'\nSuggests: '"$outlets" 'Holdfast: a management node'
+  control holdfast-host "holdfast-cli (= $version), libvirt-daemon-system, $qemu, qemu-utils, qemu-block-extra, $firmware, swtpm, swtpm-tools, mtools, galera-arbitrator-4, $managing"$'\nRecommends: libnbd0, xorriso, nfs-common, xz-utils, bzip2, zstd\nSuggests: '"$outlets"', lvm2, multipath-tools, open-iscsi, ceph-mon, ceph-mgr, ceph-osd, openvswitch-switch, lldpd, restic, fuse3, grub-common, virt-v2v, nbdkit, libnbd-bin' \
+    'Holdfast: a hypervisor'
+  for package in holdfast-cli holdfast-manager holdfast-host; do build $package; done
+}
+
+[ -s "$out/holdfast-$version/SHA256SUMS" ] || [ -s "$out/arm64/holdfast-$version/SHA256SUMS" ] || {
+  printf 'debian: %s is missing; run packaging/distribution.sh first\n' "$out/holdfast-$version" >&2
   exit 1
 }
 rm -rf "$repository"
-mkdir -p "$repository" "$work/holdfast-cli/usr/share/holdfast"
-cp -al "$tree" "$work/holdfast-cli/usr/share/holdfast/$version"
-manual
-install -D -m 644 -t "$work/holdfast-host/usr/lib/udev/rules.d" "$home/packaging/debian/57-holdfast.rules"
-control holdfast-cli $'libc6 (>= 2.36), zlib1g\nRecommends: bash-completion, less, man-db\nSuggests: mariadb-server, mariadb-backup, galera-4, keepalived' 'Holdfast: the command line, and the programs with their own Java runtime'
-# A host needs them, too: it may become a node of a pair or a spare, and never gets the manager's package.
-managing='ipmitool, gpg, gpg-agent, osinfo-db'
-outlets='fence-agents, snmp, telnet'
-control holdfast-manager "holdfast-cli (= $version), $managing"$'\nSuggests: '"$outlets" 'Holdfast: a management node'
-control holdfast-host "holdfast-cli (= $version), libvirt-daemon-system, qemu-system-x86, qemu-utils, qemu-block-extra, ovmf, swtpm, swtpm-tools, mtools, galera-arbitrator-4, $managing"$'\nRecommends: libnbd0, xorriso, nfs-common, xz-utils, bzip2, zstd\nSuggests: '"$outlets"', lvm2, multipath-tools, open-iscsi, ceph-mon, ceph-mgr, ceph-osd, openvswitch-switch, lldpd, restic, fuse3, grub-common, virt-v2v, nbdkit, libnbd-bin' \
-  'Holdfast: a hypervisor'
-for package in holdfast-cli holdfast-manager holdfast-host; do build $package; done
+architectures=()
+packages amd64 . 'libc6 (>= 2.36), zlib1g' qemu-system-x86 ovmf
+packages arm64 arm64 'libc6 (>= 2.41), libgcc-s1, libstdc++6, zlib1g' 'qemu-system-arm, ipxe-qemu' qemu-efi-aarch64
 install -m 755 "$home/packaging/debian/install" "$repository/install.sh"
 
 cd "$repository"
-for file in *.deb; do
+shopt -s nullglob
+for file in *.deb arm64/*.deb; do
   dpkg-deb --field "$file"
   printf 'Filename: ./%s\nSize: %s\nSHA256: %s\n\n' "$file" "$(stat -c %s "$file")" "$(sha256sum "$file" | cut -d' ' -f1)"
 done >Packages
-printf 'Origin: Holdfast\nLabel: Holdfast\nSuite: stable\nArchitectures: amd64\nDate: %s\nSHA256:\n %s %s Packages\n' \
+printf 'Origin: Holdfast\nLabel: Holdfast\nSuite: stable\nArchitectures: %s\nDate: %s\nSHA256:\n %s %s Packages\n' "${architectures[*]}" \
   "$(LC_ALL=C date -u '+%a, %d %b %Y %H:%M:%S UTC')" "$(sha256sum Packages | cut -d' ' -f1)" "$(stat -c %s Packages)" >Release
 export GNUPGHOME=${HOLDFAST_SIGNING:-${HOME:-/root}/.config/holdfast/signing}
 mkdir -p "$GNUPGHOME"

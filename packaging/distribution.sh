@@ -1,19 +1,21 @@
 #!/usr/bin/env bash
-# distribution.sh [--no-archive] OUT [VERSION]: makes OUT/holdfast-VERSION.tar.gz of the modules that have been built, and OUT/holdfast-VERSION, what is in it:
+# distribution.sh [--no-archive] [--arm64] OUT [VERSION]: makes OUT/holdfast-VERSION.tar.gz of the modules that have been built, and OUT/holdfast-VERSION, what is in it:
 #   VERSION, SCHEMA, SHA256SUMS (of every other file), install.sh, bin/ (start scripts), lib/MODULE/ (jars and start-up cache),
 #   man/ and completion/ (manual pages, completion for bash),
 #   java/ (the Java runtime of JAVA_HOME, as much of it as is needed), console/, systemd/ (units), monitoring/ (for Prometheus and Grafana), doc/, debian-packages.txt,
 #   guest/ (programs for guests), components.cdx.json (the list of parts, as CycloneDX, with licences)
 # The version is that of the build (version.sh) unless another one is given (tests of upgrades do).
 # Runtime and caches are made once for each build, in target/distribution; a minute of a processor.
+# With --arm64 both lie in OUT/arm64. That runtime does not run here, so install.sh makes the caches on each server.
 set -euo pipefail
 # These point the start scripts at another build. A cache that is trained with them fits no installation.
 unset HOLDFAST_{AGENT,CLI,MANAGER,SUPERVISOR}_{LIB,CACHE}
 home=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 archive=1
 [ "$1" != --no-archive ] || { archive='' && shift; }
-mkdir -p "$1"
-out=$(readlink -f "$1")
+arm64=''
+[ "$1" != --arm64 ] || { arm64=1 && shift; }
+out=$(readlink -m "$1${arm64:+/arm64}")
 built=$(sed -n '0,/<version>/s/.*<version>\(.*\)<\/version>.*/\1/p' "$home/pom.xml")
 version=${2:-$("$home/packaging/version.sh")}
 tree=$out/holdfast-$version
@@ -39,9 +41,11 @@ runtime() {
     mv "$kept/java.new" "$kept/java"
     printf '%s' "$made_of" >"$kept/java.made-of"
   fi
-  # Nobody writes into it.
-  cp -al "$kept/java" "$tree/java" 2>/dev/null || { rm -rf "$tree/java" && cp -a "$kept/java" "$tree/java"; }
+  take_runtime "$kept/java"
 }
+
+# Nobody writes into it.
+take_runtime() { cp -al "$1" "$tree/java" 2>/dev/null || { rm -rf "$tree/java" && cp -a "$1" "$tree/java"; }; }
 
 # cache MODULE PROGRAM: its classes sorted beforehand. A cache is good for these very jars, their times included, and this very runtime.
 cache() {
@@ -71,7 +75,6 @@ for module in cli manager supervisor agent; do
   cp -p "$jar" "$home/$module/target/lib"/*.jar "$tree/lib/$module/"
   install -m 755 "$home/$module/src/main/dist"/* "$tree/bin/"
 done
-runtime
 # In the form that a start-up cache takes.
 for jar in "$tree"/lib/cli/picocli-*.jar "$tree"/lib/manager/unboundid-ldapsdk-*.jar; do
   kept_jar=$kept/${jar##*/}
@@ -79,19 +82,27 @@ for jar in "$tree"/lib/cli/picocli-*.jar "$tree"/lib/manager/unboundid-ldapsdk-*
   cp -p "$kept_jar" "$jar"
 done
 cp -r "$home"/README*.md "$home/CHANGELOG.md" "$home/CONTRIBUTING.md" "$home/docs" "$tree/doc/"
-cache manager holdfast-manager &
-cache cli holdfast
-"$tree/bin/holdfast" --manual "$tree"
-wait $!
-cache agent holdfast-agent
-# Tried from another folder, as on every server.
-mv "$tree" "$tree.moved"
-moved=$("$tree.moved/bin/holdfast-manager" version 2>&1 && "$tree.moved/bin/holdfast" --version 2>&1) || moved="fails: $moved"
-mv "$tree.moved" "$tree"
-case $moved in
-  fails:*) fail "the programs do not start where they are installed; $moved" ;;
-  *'[error]'*) fail "a start-up cache does not fit; delete $kept, and try again. $moved" ;;
-esac
+if [ -n "$arm64" ]; then
+  # While the tree has no runtime, that of JAVA_HOME runs this.
+  "$tree/bin/holdfast" --manual "$tree"
+  "$home/packaging/arm64-java.sh" "$kept/java-arm64" || fail "Debian 13's Java runtime for arm64 can't be fetched"
+  take_runtime "$kept/java-arm64"
+else
+  runtime
+  cache manager holdfast-manager &
+  cache cli holdfast
+  "$tree/bin/holdfast" --manual "$tree"
+  wait $!
+  cache agent holdfast-agent
+  # Tried from another folder, as on every server.
+  mv "$tree" "$tree.moved"
+  moved=$("$tree.moved/bin/holdfast-manager" version 2>&1 && "$tree.moved/bin/holdfast" --version 2>&1) || moved="fails: $moved"
+  mv "$tree.moved" "$tree"
+  case $moved in
+    fails:*) fail "the programs do not start where they are installed; $moved" ;;
+    *'[error]'*) fail "a start-up cache does not fit; delete $kept, and try again. $moved" ;;
+  esac
+fi
 # The same library of two modules is one file.
 declare -A seen
 for jar in "$tree"/lib/*/*.jar; do

@@ -9,6 +9,7 @@
 #   install.sh --units      only the units, from where it lies: what an upgrade does with the version that it changes to
 #   install.sh --package    what the Debian packages do: as without it, but files are linked instead of copied, versions that nobody uses go,
 #                           and on a node of a pair the version in use stays
+# A version for arm64 gets its start-up caches here. HOLDFAST_CACHES names the modules; the default is "agent cli manager".
 # Exit codes: 0 done, 1 it failed, 4 refused.
 set -euo pipefail
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
@@ -42,6 +43,37 @@ place() { # place TARGET
   cp -r --preserve=links,timestamps "$here" "$1"
 }
 
+# train MODULE: prints its start-up cache. A training run is a whole agent or manager, beside those in service. So it
+# gets no privileges and no network. The manager's may give up late on a busy machine, and still leaves a good cache.
+train() {
+  local program=holdfast-$1 apart=()
+  [ ! -d /run/systemd/system ] ||
+    apart=(systemd-run --quiet --pipe --collect -p DynamicUser=yes -p PrivateNetwork=yes -p PrivateDevices=yes -p ProtectProc=invisible -p RuntimeMaxSec=30min)
+  "${apart[@]}" sh -es "$base/$version/bin/${program%-cli}" "$1" <<'SCRIPT'
+folder=$(mktemp -d)
+trap 'rm -rf "$folder"' EXIT
+"$1" --train "$folder/cache" >&2 </dev/null || [ "$2" = manager ]
+cat "$folder/cache"
+SCRIPT
+}
+
+# Without its cache a lease keeper is slow to come back, so no version is taken into use without them.
+caches() {
+  local module cache
+  chmod go+rx "$base"
+  chmod -R go+rX "$base/$version"
+  for module in ${HOLDFAST_CACHES-agent cli manager}; do
+    cache=$base/$version/lib/$module/holdfast-$module.aot
+    [ ! -s "$cache" ] || continue
+    train "$module" >"$cache.new" 2>"$cache.log" && [ -s "$cache.new" ] ||
+      refuse "the start-up cache of the $module can't be made, and nothing that runs was changed. See $cache.log, then install again (packages: dpkg --configure -a)"
+    chmod 644 "$cache.new"
+    sync "$cache.new"
+    mv "$cache.new" "$cache"
+    rm "$cache.log"
+  done
+}
+
 [ "$(id -u)" -eq 0 ] || refuse "it needs root"
 beside='' package=''
 for argument in "$@"; do
@@ -58,7 +90,9 @@ for argument in "$@"; do
   esac
 done
 [ -n "$package" ] || (cd "$here" && sha256sum --quiet -c SHA256SUMS) || refuse "$here is damaged: copy it here again"
-"$here/java/bin/java" -version >/dev/null 2>&1 || refuse "the Java runtime of this version does not run here; it needs Debian 12 or newer on a 64-bit PC (amd64)"
+arm64='' needs='Debian 12 or newer on a 64-bit PC (amd64)'
+! grep -qs '^OS_ARCH="aarch64"' "$here/java/release" || arm64=1 needs='Debian 13 or newer on ARM64'
+"$here/java/bin/java" -version >/dev/null 2>&1 || refuse "the Java runtime of this version does not run here; it needs $needs"
 mkdir -p "$base" /etc/holdfast
 in_use=$(readlink "$base/current" || true)
 if [ "$here" != "$base/$version" ] && ! cmp -s "$base/$version/SHA256SUMS" "$here/SHA256SUMS"; then
@@ -71,6 +105,7 @@ if [ "$here" != "$base/$version" ] && ! cmp -s "$base/$version/SHA256SUMS" "$her
   mv "$base/.$version.new" "$base/$version"
   sync -f "$base"
 fi
+[ -z "$arm64" ] || caches
 [ -z "$beside" ] || exit 0
 if [ -e /etc/holdfast/supervisor.properties ] && [ -n "$in_use" ] && [ "$in_use" != "$version" ]; then
   how="this is a node of a pair that runs $in_use: holdfast ha upgrade --archive FILE changes both nodes, one after the other"

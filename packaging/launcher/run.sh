@@ -69,7 +69,7 @@ lab_packages() {
   case ${1:-} in installation | soak) echo "$1" ;; esac
   [ "${1:-}" != walk ] || printf 'planes\nansible\n'
   [ "${2:-}" != cloud-image ] || echo installation
-  case ${2:-} in peers | daily-tasks | shared-disks | encryption) echo "$2" ;; esac
+  case ${2:-} in peers | daily-tasks | shared-disks | encryption | arm64) echo "$2" ;; esac
   case ${2:-} in
     service) echo service ;;
     import) echo vsphere ;;
@@ -151,7 +151,10 @@ command_bench() {
 
 # The distribution: what an upgrade of a pair takes; and the packages made of it.
 command_package() {
-  local out=$HOLDFAST_HOME/target
+  local out=$HOLDFAST_HOME/target argument
+  for argument; do
+    case $argument in --archive-only | --arm64) ;; *) fail "$EXIT_USAGE" "package takes --arm64 and --archive-only, but not '$argument'." ;; esac
+  done
   require_jdk
   build_console
   build cli manager supervisor agent
@@ -159,7 +162,11 @@ command_package() {
   BUILD_VERSION=$("$HOLDFAST_HOME/packaging/version.sh")
   watched "archive" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/distribution.sh" "$out" "$BUILD_VERSION" || exit "$EXIT_FAILED"
   say "$out/holdfast-$BUILD_VERSION.tar.gz"
-  [ "${1:-}" != --archive-only ] || return 0
+  if [[ " $* " = *" --arm64 "* ]]; then
+    watched "archive for arm64" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/distribution.sh" --arm64 "$out" "$BUILD_VERSION" || exit "$EXIT_FAILED"
+    say "$out/arm64/holdfast-$BUILD_VERSION.tar.gz"
+  fi
+  [[ " $* " != *" --archive-only "* ]] || return 0
   watched "Debian packages" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/debian.sh" "$out" "$BUILD_VERSION" || exit "$EXIT_FAILED"
   say "$out/packages: take this folder to your servers (docs/guides/installing.md)"
   package_automation
@@ -223,7 +230,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
   ./holdfast manager …         starts a manager                    ./holdfast agent …   starts a host's agent
   ./holdfast build [MODULE…]   builds what has changed             ./holdfast version
   ./holdfast package           makes target/packages, Debian packages for your servers (docs/guides/installing.md);
-                               also the provider for OpenTofu and the collection for Ansible
+                               also the provider for OpenTofu and the collection for Ansible; --arm64 adds ARM64
   ./holdfast install           the programs on this machine: /opt/holdfast, systemd units; starts nothing (root)
 
 A JDK 25 is looked for in JAVA_HOME, on the PATH and in /usr/lib/jvm. Missing Debian packages are named, then installed

@@ -67,6 +67,19 @@ class InstallScriptTest {
         assertThat(folder.resolve("installed")).exists();
     }
 
+    @Test
+    void anArmServerTakesOnlyItsOwnPackages() throws Exception {
+        script("bin/dpkg", "echo arm64");
+        Run without = typed("sh install.sh setup --yes", "");
+        assertThat(without.exitCode()).isEqualTo(100);
+        assertThat(without.out()).contains("This server is arm64", "package --arm64");
+
+        script("arm64/holdfast-cli_1_arm64.deb", "");
+        assertThat(typed("sh install.sh setup --yes", "").exitCode()).isZero();
+        assertThat(folder.resolve("arm64/installed")).exists();
+        assertThat(folder.resolve("installed")).doesNotExist();
+    }
+
     private void script(String name, String text) throws IOException {
         Path file = folder.resolve(name);
         Files.createDirectories(file.resolveSibling(".").normalize());

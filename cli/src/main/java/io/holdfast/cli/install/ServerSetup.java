@@ -74,7 +74,8 @@ final class ServerSetup {
 
     /** Whether the package for hosts is there. */
     static boolean hasHypervisor(Server server) {
-        return Files.exists(server.file("/usr/bin/qemu-system-x86_64"));
+        return Files.exists(server.file("/usr/bin/qemu-system-x86_64"))
+                || Files.exists(server.file("/usr/bin/qemu-system-aarch64"));
     }
 
     /**
