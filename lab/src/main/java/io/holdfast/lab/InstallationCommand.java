@@ -139,23 +139,25 @@ final class InstallationCommand implements Callable<Integer> {
 
     /** Makes target/packages of this build. */
     static void makePackages(Programs programs) {
-        make(programs, "target", "");
+        make(programs, "", "target", "");
     }
 
     /** The same build once more, as a later version, where the servers find it beside the first. */
     static void makeNext(Programs programs) {
-        make(programs, "target/next", Installation.NEXT_VERSION);
+        make(programs, "", "target/next", Installation.NEXT_VERSION);
         String target = programs.home().resolve("target").toString();
         Shell.run("bash", "-c", "mkdir -p $0/packages/next && mv $0/next/packages/*.deb $0/packages/next/", target);
     }
 
-    private static void make(Programs programs, String folder, String version) {
+    /** @param options of distribution.sh */
+    static void make(Programs programs, String options, String folder, String version) {
         Shell.patiently(List.of(
                 "env",
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "bash",
                 "-ec",
-                "cd \"$0\"; bash packaging/distribution.sh --no-archive \"$@\"; bash packaging/debian.sh \"$@\"",
+                "cd \"$0\"; bash packaging/distribution.sh --no-archive " + options
+                        + " \"$@\"; bash packaging/debian.sh \"$@\"",
                 programs.home().toString(),
                 folder,
                 version));

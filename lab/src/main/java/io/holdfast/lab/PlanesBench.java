@@ -82,6 +82,7 @@ final class PlanesBench implements Callable<Integer> {
             subcommands = {
                 RealGuestCommands.CloudImage.class,
                 RealGuestCommands.Import.class,
+                Arm64Story.Run.class,
                 DailyTasks.class,
                 EncryptionStory.Run.class,
                 FirmwareStory.Run.class,

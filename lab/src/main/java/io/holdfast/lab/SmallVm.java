@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class SmallVm implements AutoCloseable {
     private static final String END = "small-vm-exit-code ";
-    private static final String LIMIT_SECONDS = "300";
+    private static final int LIMIT_SECONDS = 300;
     private static final String USER_MODE = ".tools/lab/user-mode";
 
     private final Process process;
@@ -41,9 +41,11 @@ final class SmallVm implements AutoCloseable {
     }
 
     private SmallVm(Path script, Path guest, Accelerator accelerator, List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                "env", "SMALL_VM_ACCELERATOR=" + accelerator.word(), "bash", script.toString(), guest.toString()));
-        command.addAll(arguments);
+        this(command(script, guest, accelerator, arguments));
+    }
+
+    /** Any VM whose shell is the standard input and output of this command. */
+    SmallVm(List<String> command) {
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
         } catch (IOException e) {
@@ -51,6 +53,13 @@ final class SmallVm implements AutoCloseable {
         }
         input = process.outputWriter(StandardCharsets.UTF_8);
         output = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    private static List<String> command(Path script, Path guest, Accelerator accelerator, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "env", "SMALL_VM_ACCELERATOR=" + accelerator.word(), "bash", script.toString(), guest.toString()));
+        command.addAll(arguments);
+        return command;
     }
 
     /** Downloads and unpacks User-Mode Linux, once. */
@@ -70,9 +79,13 @@ final class SmallVm implements AutoCloseable {
 
     /** Runs a script in the VM, and gives what it has printed. @throws LabException when it fails */
     String run(String script) {
+        return run(script, LIMIT_SECONDS);
+    }
+
+    String run(String script, int limitSeconds) {
         StringBuilder printed = new StringBuilder();
         try {
-            input.write(Programs.quoted(List.of("timeout", LIMIT_SECONDS, "sh", "-ec", script))
+            input.write(Programs.quoted(List.of("timeout", limitSeconds + "s", "sh", "-ec", script))
                     + " </dev/null; printf '\\n" + END + "%s\\n' $?\n");
             input.flush();
             String line = output.readLine();
