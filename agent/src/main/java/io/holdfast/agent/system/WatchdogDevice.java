@@ -1,6 +1,7 @@
 package io.holdfast.agent.system;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -27,6 +28,8 @@ public final class WatchdogDevice {
     private static final byte[] MAGIC_CLOSE = {'V'};
     /** Intel's timer resets at its second expiry, and Linux allows for that only on the oldest chipsets. */
     private static final String COUNTS_TWICE = "iTCO_wdt";
+    /** So does this one, if its driver has the option {@code action=1}. */
+    private static final String OF_ARM_SERVERS = "SBSA Generic Watchdog";
     /** No manager counts on a slower watchdog. */
     private static final int LONGEST_SECONDS = 12;
 
@@ -35,7 +38,7 @@ public final class WatchdogDevice {
         int ask(int descriptor, long request, int value) throws LibC.NativeException;
     }
 
-    /** What the device needs of the system; {@code root} holds {@code dev} and {@code sys}. */
+    /** What the device needs of the system; {@code root} holds {@code dev}, {@code proc} and {@code sys}. */
     record Kernel(Path root, Control control, DescriptorStore store) {}
 
     private final Kernel kernel;
@@ -43,6 +46,7 @@ public final class WatchdogDevice {
     private final int fallbackMillis;
     private int descriptor = CLOSED;
     private int askedMillis;
+    private int expiries = 1;
     private boolean stored;
     /** From the last feed to the reset; 0: the path takes no ioctl. */
     private long resetMillis;
@@ -84,7 +88,7 @@ public final class WatchdogDevice {
             return;
         }
         path = realPath("/proc/self/fd/" + inherited);
-        identity = identityIn(devices(), path);
+        identify(path);
         resetMillis = ownMillis();
         publishTimeout();
         armed = true;
@@ -129,7 +133,7 @@ public final class WatchdogDevice {
             path = byIdentity();
         }
         boolean device = !Files.exists(Path.of(path)) || !isFifo();
-        identity = identityIn(devices(), realPath(path));
+        identify(realPath(path));
         descriptor = LibC.open(path, device ? LibC.O_WRONLY : LibC.O_WRONLY | LibC.O_NONBLOCK);
     }
 
@@ -164,29 +168,40 @@ public final class WatchdogDevice {
 
     /** Sets the wanted time, or the least one that the driver takes. */
     private long setTimeout(int wantedMillis) {
-        int seconds = Math.max(1, wantedMillis / 1000 / expiries());
+        int seconds = Math.max(1, wantedMillis / 1000 / expiries);
         do {
             try {
-                return kernel.control().ask(descriptor, WDIOC_SETTIMEOUT, seconds) * 1000L * expiries();
+                return kernel.control().ask(descriptor, WDIOC_SETTIMEOUT, seconds) * 1000L * expiries;
             } catch (LibC.NativeException e) {
                 if (e.errno() == LibC.ENOTTY) {
                     return 0;
                 }
             }
             seconds++;
-        } while (seconds * expiries() <= LONGEST_SECONDS);
+        } while (seconds * expiries <= LONGEST_SECONDS);
         // A device that refuses the time keeps its own, often a minute. The manager must know that time.
         return ownMillis();
     }
 
-    private int expiries() {
-        return identity.equals(COUNTS_TWICE) ? 2 : 1;
+    private void identify(String device) {
+        identity = identityIn(devices(), device);
+        expiries = identity.equals(COUNTS_TWICE) || (identity.equals(OF_ARM_SERVERS) && hasInterrupt()) ? 2 : 1;
+    }
+
+    /** Linux does not show the option, but the driver takes an interrupt only with it. */
+    private boolean hasInterrupt() {
+        try (Stream<String> lines = Files.lines(kernel.root().resolve("proc/interrupts"))) {
+            // Its name comes from ACPI, or from a device tree.
+            return lines.anyMatch(line -> line.contains("sbsa-gwdt") || line.endsWith(".watchdog"));
+        } catch (IOException | UncheckedIOException unknown) {
+            return true;
+        }
     }
 
     /** A device that doesn't tell its time is fed all the same, but no proof may count on it. */
     private long ownMillis() {
         try {
-            return kernel.control().ask(descriptor, WDIOC_GETTIMEOUT, 0) * 1000L * expiries();
+            return kernel.control().ask(descriptor, WDIOC_GETTIMEOUT, 0) * 1000L * expiries;
         } catch (LibC.NativeException e) {
             return fallbackMillis > 0 ? fallbackMillis : Integer.MAX_VALUE;
         }

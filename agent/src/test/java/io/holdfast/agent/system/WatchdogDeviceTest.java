@@ -10,6 +10,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WatchdogDeviceTest {
     @TempDir
@@ -100,6 +102,19 @@ class WatchdogDeviceTest {
         assertThat(device.timeoutMillis()).isEqualTo(8000);
         device.feed(3000);
         assertThat(seconds).hasValue(3);
+        assertThat(device.timeoutMillis()).isEqualTo(6000);
+        device.disarm();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"arch_timer, 6", "sbsa-gwdt, 3", "2a440000.watchdog, 3"})
+    void anArmServersTimerCountsTwiceWhenItHasAnInterrupt(String interrupt, int asked) throws IOException {
+        Files.writeString(
+                Files.createDirectories(devices.resolve("proc")).resolve("interrupts"),
+                " 12: 0 GICv3 48 Level " + interrupt + "\n");
+        WatchdogDevice device = withDriver("SBSA Generic Watchdog", 1);
+        device.feed(6000);
+        assertThat(seconds).hasValue(asked);
         assertThat(device.timeoutMillis()).isEqualTo(6000);
         device.disarm();
     }
