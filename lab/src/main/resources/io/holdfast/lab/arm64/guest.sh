@@ -7,14 +7,11 @@ mount -t sysfs sys /sys
 for module in /*.ko; do insmod "$module"; done
 ip addr add 10.77.3.50/24 dev eth0
 ip link set eth0 up
-until [ -b /dev/sda ] && [ -b /dev/sdb ]; do sleep 1; done
-# The names follow no order, but only the boot disk has a file system.
-disk=/dev/sda
-! head -c 512 $disk | grep -q FAT || disk=/dev/sdb
+until [ -b /dev/vdb ]; do sleep 1; done
 firmware=none
 [ ! -d /sys/firmware/efi ] || firmware=uefi
 machine=$(uname -m) count=0
 while sleep 1; do
   count=$((count + 1))
-  echo "$machine $firmware $count" | dd of=$disk bs=4096 conv=sync,fsync status=none
+  echo "$machine $firmware $count" | dd of=/dev/vdb bs=4096 conv=sync,fsync status=none
 done

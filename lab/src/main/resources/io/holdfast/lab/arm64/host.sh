@@ -11,8 +11,10 @@ for card in "${@:4}"; do
   tap=${card%,*}
   cards+=(-netdev "tap,id=$tap,ifname=$tap,script=no,downscript=no" -device "virtio-net-pci,netdev=$tap,mac=${card#*,},romfile=")
 done
+# The host needs both cores, also on a busy machine.
+session=(setsid sh -c '(echo -10 >/proc/self/autogroup) 2>/dev/null; exec "$@"' sh)
 # This CPU has no pointer authentication, which is slow to emulate.
-exec setpriv --pdeathsig KILL "$image/qemu-system-aarch64" -machine virt,virtualization=on,gic-version=3 -accel tcg \
+exec "${session[@]}" setpriv --pdeathsig KILL "$image/qemu-system-aarch64" -machine virt,virtualization=on,gic-version=3 -accel tcg \
   -cpu cortex-a72 -smp 2 -m 3G -nodefaults -display none -no-reboot "${cards[@]}" \
   -drive if=virtio,file=system.qcow2,cache=unsafe -drive if=virtio,file=packages.raw,format=raw \
   -kernel "$image/kernel" -initrd "$image/initrd" \

@@ -105,7 +105,7 @@ initrd() {
 guest() {
   mkdir -p guest esp/{EFI/BOOT,loader/entries} root/srv/vms
   cp "$here/guest.sh" guest/init
-  initrd guest virtio_pci virtio_scsi sd_mod virtio_net >esp/initrd
+  initrd guest virtio_pci virtio_blk virtio_net >esp/initrd
   cp ../kernel esp/
   cp parts/usr/lib/systemd/boot/efi/systemd-bootaa64.efi esp/EFI/BOOT/BOOTAA64.EFI
   printf 'linux /kernel\ninitrd /initrd\noptions %s\n' \
