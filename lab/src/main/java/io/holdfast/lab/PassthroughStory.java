@@ -9,6 +9,7 @@ import io.holdfast.cli.output.Terminal;
 import io.holdfast.lab.KvmCluster.Qemu;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ import picocli.CommandLine.Option;
 
 /** A Linux guest on KVM uses a virtual function and a USB device, by the commands of docs/guides/passthrough.md. */
 final class PassthroughStory {
+    /** As the guide advises for a QEMU that is slow to end. An emulated one takes seconds. */
+    private static final int WATCHDOG_MILLIS = 12_000;
+
     private static final String VM = "quotes";
 
     /** A {@link SectorGuest}. It has no device at first, and so shows when a guest is parked. */
@@ -91,8 +95,17 @@ final class PassthroughStory {
         }
     }
 
+    private String startManager() {
+        String version = cluster.startManager();
+        Map<String, Object> lease = new HashMap<>(KvmCluster.LEASE);
+        lease.putAll(Map.of("watchdogMillis", WATCHDOG_MILLIS, "expiryMillis", 36_000));
+        cluster.api().patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", lease));
+        cluster.hosts().forEach(SanHost::storeWatchdog);
+        return version;
+    }
+
     private void tell() {
-        Cluster.step(progress, "manager", _ -> cluster.startManager());
+        Cluster.step(progress, "manager", _ -> startManager());
         Cluster.step(progress, "hosts", _ -> evidence.hosts(cluster.addHosts()));
         Cluster.step(progress, "iSCSI datastore", _ -> cluster.addDatastore());
         Cluster.step(progress, "what the host needs", _ -> refusals());
@@ -220,7 +233,7 @@ final class PassthroughStory {
         Waiting.pause(KvmCluster.LOSS_MILLIS);
         Waiting.until(plain::frozen, 2000, 4L * KvmCluster.LOSS_MILLIS, () -> NEIGHBOUR + " is not parked");
         // By then the keeper has proven both runs harmless, or the watchdog has struck.
-        Waiting.pause(2L * KvmCluster.WATCHDOG_MILLIS);
+        Waiting.pause(WATCHDOG_MILLIS * 3L / 2);
         require(!first.boot().isEmpty(), "the watchdog has reset " + first.name());
         require(first.qemus().equals(plain.pid()), "the parked QEMU is not the only one: " + first.qemus());
         figures.put("killedWhileNeighbourParked", true);

@@ -39,6 +39,7 @@ final class SanHost implements AutoCloseable {
     private Optional<Path> kernel = Optional.empty();
     private List<String> drives = List.of();
     private String beforeAgent = "true";
+    private boolean storesWatchdog;
 
     /** For the parameters, see {@link SmallCluster}. */
     SanHost(int number, Lab lab, String storage, boolean resets) {
@@ -127,6 +128,11 @@ final class SanHost implements AutoCloseable {
         LabHost.write(lab.paths().host(name()).resolve("power"), vm.isPresent() ? "1" : "0");
     }
 
+    /** From its next start on, the time of its watchdog counts once, as under systemd. */
+    void storeWatchdog() {
+        storesWatchdog = true;
+    }
+
     /** After {@link #powerOn}: logs in to the storage, and starts libvirt, keeper and agent. */
     void start() {
         run("modprobe softdog soft_noboot=" + (resets ? 0 : 1));
@@ -138,7 +144,7 @@ final class SanHost implements AutoCloseable {
         List<String> keeper = new ArrayList<>(agent);
         keeper.add(keeper.size() - 1, "--keeper");
         // Without a store the watchdog's time counts twice. That is too long for a lock-out, because tgt forgets.
-        if (storage.equals("iscsi")) {
+        if (storesWatchdog || storage.equals("iscsi")) {
             run(DESCRIPTOR_STORE);
             keeper.addAll(0, List.of("env", "NOTIFY_SOCKET=" + NOTIFY_SOCKET));
         }
