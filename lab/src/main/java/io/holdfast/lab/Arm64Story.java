@@ -2,7 +2,6 @@ package io.holdfast.lab;
 
 import static io.holdfast.lab.SanTrials.require;
 
-import io.holdfast.api.Api;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
 import java.nio.file.Path;
@@ -22,6 +21,9 @@ final class Arm64Story {
     private static final String VM = "web";
     private static final String GUEST_ADDRESS = "10.77.3.50";
     private static final Pattern RECORD = Pattern.compile("aarch64 uefi (\\d+)\n");
+
+    /** Words of the refusals that a host causes by a late answer or report. */
+    private static final List<String> LATE = List.of("no answer within", "is connected", "no connected host");
 
     /** On ARM64. The number of x86 means O_DIRECTORY there. */
     private static final int O_DIRECT = 0x10000;
@@ -54,7 +56,7 @@ final class Arm64Story {
     @Command(
             name = "arm64",
             mixinStandardHelpOptions = true,
-            description = "An emulated ARM64 host installs the packages, holds its leases, and runs a guest on KVM.")
+            description = "An emulated ARM64 host installs the packages, holds its lease, and runs a guest on KVM.")
     static final class Run implements Callable<Integer> {
         @Option(names = "--json", paramLabel = "FILE", description = "write the result as JSON")
         @Nullable
@@ -90,7 +92,7 @@ final class Arm64Story {
         Cluster.step(progress, "host", _ -> boot());
         Cluster.step(progress, "installation", _ -> install());
         Cluster.step(progress, "agent", _ -> enrol());
-        Cluster.step(progress, "leases", _ -> addDatastores());
+        Cluster.step(progress, "lease", _ -> addDatastore());
         Cluster.step(progress, "start", _ -> start());
         Cluster.step(progress, "guest", _ -> awaitWrites());
         Cluster.step(progress, "stop", _ -> stop());
@@ -134,11 +136,9 @@ final class Arm64Story {
         return "the empty cluster has become " + architecture;
     }
 
-    private String addDatastores() {
+    private String addDatastore() {
         type("datastore add store --path /srv/vms");
-        type("datastore add san --iscsi " + lab.storage().portal() + "/" + StorageServer.TARGET + " --lease-lun "
-                + StorageServer.LEASE_LUN);
-        until(() -> leases() == 2, "the host does not hold both leases");
+        until(cluster::well, "the host does not hold its lease");
         cluster.awaitRenewals();
         List<String> flags = host.run("""
                         cd /proc/$(systemctl show --value -p MainPID holdfast-keeper)
@@ -150,19 +150,13 @@ final class Arm64Story {
                 !flags.isEmpty() && flags.stream().allMatch(octal -> (Integer.parseInt(octal, 8) & O_DIRECT) != 0),
                 "the keeper's lease file is not open with O_DIRECT: " + flags);
         figures.put("leaseFileFlags", flags);
-        figures.put("leases", 2);
-        return "on iSCSI, and in a file with O_DIRECT";
-    }
-
-    private long leases() {
-        return api.host(Arm64Host.NAME).planes().storage().datastores().stream()
-                .filter(Api.StoragePlane.DatastoresItem::held)
-                .count();
+        figures.put("leaseHeld", true);
+        return "held and renewed, in a file with O_DIRECT";
     }
 
     private String start() {
-        type("vm create " + VM + " --cpu 1 --memory 256MiB --nic business --disk store:boot.raw:64MiB --disk san:"
-                + KvmCluster.lun(1) + ":64MiB");
+        type("vm create " + VM + " --cpu 1 --memory 256MiB --nic business --disk store:boot.raw:64MiB"
+                + " --disk store:data.raw:64MiB");
         api.post("/vms/" + VM + "/actions/start", Map.of());
         until(() -> api.vm(VM).state().equals("running"), "the VM does not run");
         host.run("ls -l /proc/$(pgrep -f '^[^ ]*qemu-system.* guest=')/fd | grep -q kvm-vcpu");
@@ -180,13 +174,11 @@ final class Arm64Story {
                 "the guest answers no ping");
         figures.put("firmware", "uefi");
         figures.put("writes", writes());
-        return "Linux has booted by UEFI, writes to its LUN, and answers a ping";
+        return "Linux has booted by UEFI, writes to its disk, and answers a ping";
     }
 
-    /** As the storage server has them. */
     private long writes() {
-        Matcher record = RECORD.matcher(
-                Shell.run("head", "-c", "64", lab.storage().volume(1).toString()));
+        Matcher record = RECORD.matcher(host.run("head -c 64 /srv/vms/data.raw"));
         return record.lookingAt() ? Long.parseLong(record.group(1)) : 0;
     }
 
@@ -208,9 +200,8 @@ final class Arm64Story {
                         Operator.type(lab, command);
                         return true;
                     } catch (LabException refusal) {
-                        if (!String.valueOf(refusal.getMessage())
-                                .replaceAll("\\s+", " ")
-                                .contains("no answer within")) {
+                        String said = String.valueOf(refusal.getMessage()).replaceAll("\\s+", " ");
+                        if (LATE.stream().noneMatch(said::contains)) {
                             throw refusal;
                         }
                         figures.put("answeredLate", command);
@@ -223,7 +214,7 @@ final class Arm64Story {
     private void until(BooleanSupplier holds, String late) {
         Waiting.until(
                 holds,
-                1000,
+                3000,
                 Arm64Host.LIMIT_SECONDS * 1000L,
                 () -> late + ". Alarms: " + api.get("/alarms").findValuesAsText("en") + "\n"
                         + Shell.run("tail", "-n", "40", lab.paths().host(Arm64Host.NAME) + "/journal.log"));

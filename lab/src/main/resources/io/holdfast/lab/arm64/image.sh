@@ -1,6 +1,6 @@
 #!/bin/bash
 # image.sh CHECKOUT TARGET: makes an ARM64 server with Debian 13 and what Holdfast's packages depend on:
-#   TARGET/disk, kernel, initrd   the server; its /srv/vms/boot.raw is the disk of a guest
+#   TARGET/disk, kernel, initrd   the server; its /srv/vms has the two disks of a guest
 #   TARGET/qemu-system-aarch64    emulates it. If it were installed, each libvirtd of this machine would probe it.
 # Debian's packages are only unpacked, because their scripts take many minutes when emulated.
 set -euo pipefail
@@ -110,7 +110,7 @@ guest() {
   cp parts/usr/lib/systemd/boot/efi/systemd-bootaa64.efi esp/EFI/BOOT/BOOTAA64.EFI
   printf 'linux /kernel\ninitrd /initrd\noptions %s\n' \
     'console=ttyAMA0 quiet cryptomgr.notests mitigations=off init_on_alloc=0 norandmaps pcie_ports=compat' >esp/loader/entries/linux.conf
-  truncate -s 64M root/srv/vms/boot.raw
+  truncate -s 64M root/srv/vms/{boot,data}.raw
   mformat -i root/srv/vms/boot.raw ::
   mcopy -s -i root/srv/vms/boot.raw esp/* ::
 }
