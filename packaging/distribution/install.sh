@@ -57,7 +57,7 @@ cat "$folder/cache"
 SCRIPT
 }
 
-# Without its cache a lease keeper is slow to come back, so no version is taken into use without them.
+# Without its cache a lease keeper is slow to come back, so no version is taken into use without the agent's.
 caches() {
   local module cache
   chmod go+rx "$base"
@@ -65,8 +65,13 @@ caches() {
   for module in ${HOLDFAST_CACHES-agent cli manager}; do
     cache=$base/$version/lib/$module/holdfast-$module.aot
     [ ! -s "$cache" ] || continue
-    train "$module" >"$cache.new" 2>"$cache.log" && [ -s "$cache.new" ] ||
-      refuse "the start-up cache of the $module can't be made, and nothing that runs was changed. See $cache.log, then install again (packages: dpkg --configure -a)"
+    if ! train "$module" >"$cache.new" 2>"$cache.log" || [ ! -s "$cache.new" ]; then
+      rm -f "$cache.new"
+      [ "$module" != agent ] ||
+        refuse "the start-up cache of the $module can't be made, and nothing that runs was changed. See $cache.log, then install again (packages: dpkg --configure -a)"
+      echo "Warning: the $module has no start-up cache, and starts more slowly. See $cache.log" >&2
+      continue
+    fi
     chmod 644 "$cache.new"
     sync "$cache.new"
     mv "$cache.new" "$cache"

@@ -127,22 +127,23 @@ class AgentScriptsTest {
     }
 
     @Test
-    void aVersionForArm64IsTakenIntoUseOnlyWithItsCaches() throws Exception {
+    void aVersionForArm64IsTakenIntoUseOnlyWithItsAgentsCache() throws Exception {
         write("new/java/release", "OS_ARCH=\"aarch64\"\n");
         script("stand-in/systemd-run", "export APART=\"$*\"; while [ $1 != sh ]; do shift; done; exec \"$@\"\n");
         for (String module : List.of("agent", "cli", "manager")) {
             write("new/lib/" + module + "/a.jar", "");
             script(
                     ("new/bin/holdfast-" + module).replace("-cli", ""),
-                    "echo \"$APART\" >\"$2\"; test -e " + machine.resolve("trains"));
+                    "echo \"$APART\" >\"$2\"; grep -qs " + module + " " + machine.resolve("trains"));
         }
         assertThat(run("new/install.sh")).as(said()).isEqualTo(4);
         assertThat(said()).contains("start-up cache of the agent");
         assertThat(machine.resolve(IN_USE)).doesNotExist();
 
-        write("trains", "");
+        write("trains", "agent manager");
         assertThat(run("new/install.sh")).as(said()).isZero();
-        for (String module : List.of("agent", "cli", "manager")) {
+        assertThat(said()).contains("the cli has no start-up cache");
+        for (String module : List.of("agent", "manager")) {
             assertThat(machine.resolve(IN_USE + "/lib/" + module + "/holdfast-" + module + ".aot"))
                     .content()
                     .contains("DynamicUser=yes", "PrivateNetwork=yes");
