@@ -93,7 +93,7 @@ class HelpTest {
                 .hasSizeGreaterThan(20)
                 .allSatisfy(term -> assertThat(help("help", term).out())
                         .as(term)
-                        .containsPattern("\\(help [a-z-]+\\)\\n\\n+(?!More: )\\S"));
+                        .containsPattern("\\(help [a-z0-9-]+\\)\\n\\n+(?!More: )\\S"));
     }
 
     @ParameterizedTest

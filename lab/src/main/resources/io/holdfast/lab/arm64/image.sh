@@ -4,7 +4,6 @@
 #   TARGET/qemu-system-aarch64    emulates it. If it were installed, each libvirtd of this machine would probe it.
 # Debian's packages are only unpacked, because their scripts take many minutes when emulated.
 set -euo pipefail
-shopt -s extglob
 here=$(dirname "$(readlink -f "$0")") home=$1 target=$2
 export PATH=$PATH:/usr/sbin:/sbin
 made_of=$(dpkg-query -W qemu-system-common | cat - "$here"/{image,guest}.sh | sha256sum)
@@ -59,7 +58,8 @@ configure() (
   echo 'security_driver = "none"' >>etc/libvirt/qemu.conf
   echo LIBVIRTD_ARGS= >etc/default/libvirtd
   # Libvirt would probe the first, and load the others.
-  rm usr/bin/qemu-system-!(aarch64) usr/lib/*/libvirt/connection-driver/*_{network,nodedev,storage}.so
+  find usr/bin -name 'qemu-system-*' ! -name qemu-system-aarch64 -delete
+  rm usr/lib/*/libvirt/connection-driver/*_{network,nodedev,storage}.so
   echo arm1 >etc/hostname
   printf '127.0.0.1 localhost\n10.77.1.11 arm1\n' >etc/hosts
   echo a123456789abcdefa123456789abcd01 >etc/machine-id
