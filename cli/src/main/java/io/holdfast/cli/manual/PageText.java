@@ -33,7 +33,7 @@ final class PageText {
     private static final String INDENT = "  ";
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9]*m");
     private static final Pattern TAG = Pattern.compile("(?s)<!--.*?-->|<[^>]+>");
-    private static final Pattern PAGE = Pattern.compile("(?:.*?/)??((?:decisions/)?[a-z-]+)\\.md(?:#.*)?");
+    private static final Pattern PAGE = Pattern.compile("(?:.*?/)??((?:decisions/)?[a-z0-9-]+)\\.md(?:#.*)?");
 
     /** A line may end at a blank, or between Chinese characters; punctuation stays with the word before it. */
     private static final Pattern WORD = Pattern.compile("( *)([^ ]+?)(?= |$|(?<=[\\p{IsHan}。，；：、])\\p{IsHan})");
