@@ -75,7 +75,16 @@ echo ready
 while read -r command; do
   case $command in
     cut) nsenter -t "$storage" -n ip link set t0 down ;;
-    join) nsenter -t "$storage" -n ip link set t0 up ;;
+    cut-arp) # Every packet for the storage waits for its address, until the next join.
+      echo 1000 >/proc/sys/net/ipv4/neigh/s0/mcast_solicit
+      echo 10000000 >/proc/sys/net/ipv4/neigh/s0/unres_qlen_bytes
+      read -r _ _ mac _ < <(ip -brief link show s0)
+      nsenter -t "$storage" -n ip neighbour replace 10.99.2.1 lladdr "$mac" dev t0
+      nsenter -t "$storage" -n sh -c 'echo 8 >/proc/sys/net/ipv4/conf/t0/arp_ignore'
+      ip neighbour flush dev s0
+      ;;
+    long-arp) echo 1000 >/proc/sys/net/ipv4/neigh/s0/mcast_solicit ;; # It outlasts any cut.
+    join) nsenter -t "$storage" -n sh -c 'echo 0 >/proc/sys/net/ipv4/conf/t0/arp_ignore && ip link set t0 up' ;;
     end-sessions) # As a restart of the storage server does.
       for session in $(tgtadm --lld iscsi --mode conn --op show --tid 1 | sed -n 's/^Session: //p'); do
         tgtadm --lld iscsi --mode conn --op delete --tid 1 --sid "$session" --cid 0 || true

@@ -481,6 +481,7 @@ class HostTest {
     @Test
     @Order(9)
     void aHostCutOffFromStorageKillsItsVmInTimeAndNoQueuedWriteLandsLater() throws Exception {
+        host.command("long-arp");
         startRun();
         agent.kill(); // The keeper alone must do it.
         manager.forgetReport();

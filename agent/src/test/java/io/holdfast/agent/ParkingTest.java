@@ -338,7 +338,9 @@ class ParkingTest {
     @Test
     @Order(6)
     void aParkedRunThatWasStartedElsewhereIsKilledAndNeverWoken() throws Exception {
-        loseBothLegs();
+        manager.granting(false);
+        host.command("cut-arp");
+        awaitState(VmState.VM_PARKED);
         int count = host.guestCount();
         writeOwner(run + 1, run + 1);
         regainBothLegs();

@@ -4,7 +4,7 @@ import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
-import io.holdfast.agent.system.OrphanedConnections;
+import io.holdfast.agent.system.Neighbours;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcesses;
@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -48,6 +47,7 @@ final class LivingRuns implements Runnable {
     private final Supplier<Welcome> welcome;
     private final HostProcesses processes;
     private final ProcessWatch watch;
+    private final QueuedWrites queued;
     private final Semaphore wake = new Semaphore(0);
     private final Set<GuardedRun> exited = ConcurrentHashMap.newKeySet();
     private final Set<GuardedRun> found = new HashSet<>();
@@ -59,6 +59,7 @@ final class LivingRuns implements Runnable {
         this.welcome = welcome;
         this.processes = processes;
         this.watch = watch;
+        queued = new QueuedWrites(welcome, Neighbours::dropWaitingPackets);
     }
 
     /** A run is listed once as announced, and once more for its QEMU. */
@@ -191,7 +192,7 @@ final class LivingRuns implements Runnable {
         }
         try {
             for (GuardedRun run : exited) {
-                if (!writesQueued(run)) {
+                if (!queued.remain(run)) {
                     exited.remove(run);
                     remove(run);
                 }
@@ -200,16 +201,6 @@ final class LivingRuns implements Runnable {
             LOG.error("can't tell whether the kernel holds writes of a dead VM; it's tried again", e);
         }
         forgetWithdrawn();
-    }
-
-    private boolean writesQueued(GuardedRun run) throws IOException {
-        for (String datastore : run.getDatastoresList()) {
-            Optional<Integer> port = Drivers.port(welcome.get(), datastore);
-            if (port.isPresent() && OrphanedConnections.holdData(port.get())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private synchronized boolean add(GuardedRun run) {

@@ -3,7 +3,7 @@ package io.holdfast.agent.keeper;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Freezer;
 import io.holdfast.agent.system.FrozenProcess;
-import io.holdfast.agent.system.OrphanedConnections;
+import io.holdfast.agent.system.Neighbours;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.protocol.agent.FrozenRun;
 import io.holdfast.protocol.agent.GuardedRun;
@@ -36,6 +36,7 @@ final class Parking {
     }
 
     private final Supplier<Welcome> welcome;
+    private final QueuedWrites queued;
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<ProcessId, Entry> entries = new ConcurrentHashMap<>();
@@ -43,6 +44,7 @@ final class Parking {
     /** {@code post} publishes {@link #list}. {@code former} is the list of the keeper before. */
     Parking(List<FrozenRun> former, Supplier<Welcome> welcome, Runnable post, LongSupplier bootNanos) {
         this.welcome = welcome;
+        queued = new QueuedWrites(welcome, Neighbours::dropWaitingPackets);
         this.post = post;
         this.bootNanos = bootNanos;
         former.forEach(each -> put(each.getRun(), each.getParked()));
@@ -139,14 +141,12 @@ final class Parking {
         if (!still && !onBlockDevice(entry.run()) && process.stuck()) {
             throw new IOException("a thread does not come back from the kernel");
         }
-        for (String datastore : entry.run().getDatastoresList()) {
-            int port = Drivers.port(welcome.get(), datastore).orElse(0);
-            if (port != 0 && OrphanedConnections.holdData(port)) {
-                return false;
-            }
-        }
         // A kill may have taken its descriptors away while they were listed.
-        return still && drained && !QemuProcesses.dying(process.pid());
+        if (!still || !drained || QemuProcesses.dying(process.pid())) {
+            queued.forget(entry.run().getProcess());
+            return false;
+        }
+        return !queued.remain(entry.run());
     }
 
     private boolean onBlockDevice(GuardedRun run) {
@@ -172,6 +172,7 @@ final class Parking {
                         .map(GuardedRun::getProcess)
                         .noneMatch(entry.run().getProcess()::equals)) {
                     entries.remove(entry.run().getProcess());
+                    queued.forget(entry.run().getProcess());
                 }
             } else if (entry.parked()
                     && !Freezer.frozen(process.pid(), process.startTicks())

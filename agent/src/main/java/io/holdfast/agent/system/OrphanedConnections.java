@@ -19,10 +19,17 @@ public final class OrphanedConnections {
 
     private OrphanedConnections() {}
 
-    /**
-     * Whether the kernel still holds unsent or unacknowledged data of a dead process for this TCP port of any address.
-     */
-    public static boolean holdData(int remotePort) throws IOException {
+    /** Whether the kernel holds unsent or unacknowledged data of a dead process for one of these remote TCP ports. */
+    public static boolean holdData(List<Integer> remotePorts) throws IOException {
+        for (int port : remotePorts) {
+            if (holdData(port)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean holdData(int remotePort) throws IOException {
         String port = String.format("%04X", remotePort);
         for (Path table : TABLES) {
             try {

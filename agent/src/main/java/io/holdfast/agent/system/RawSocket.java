@@ -30,6 +30,11 @@ public final class RawSocket implements AutoCloseable {
                 LibC.syscall("socket", SystemCall.SOCKET, family, SOCK_RAW | LibC.O_NONBLOCK | LibC.O_CLOEXEC, 0, 0);
     }
 
+    /** For questions and orders to the kernel's routing. */
+    static RawSocket ofRouting() throws IOException {
+        return new RawSocket(AF_NETLINK);
+    }
+
     /** Receives a message whenever a link of this host comes, goes or changes. */
     public static RawSocket ofLinkEvents() throws IOException {
         RawSocket socket = new RawSocket(AF_NETLINK);
@@ -77,12 +82,16 @@ public final class RawSocket implements AutoCloseable {
 
     /** The beginning of the next message; empty: none has come in time. Lost messages show as one of a single 0. */
     public byte[] receive(int timeoutMillis) throws IOException {
+        return receive(timeoutMillis, LONGEST);
+    }
+
+    byte[] receive(int timeoutMillis, int mostBytes) throws IOException {
         if (!LibC.await(descriptor, false, timeoutMillis)) {
             return new byte[0];
         }
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment room = arena.allocate(LONGEST);
-            return room.asSlice(0, LibC.syscall("read", SystemCall.READ, descriptor, room.address(), LONGEST, 0))
+            MemorySegment room = arena.allocate(mostBytes);
+            return room.asSlice(0, LibC.syscall("read", SystemCall.READ, descriptor, room.address(), mostBytes, 0))
                     .toArray(JAVA_BYTE);
         } catch (LibC.NativeException e) {
             if (e.errno() == ENOBUFS) {

@@ -6,6 +6,7 @@ import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
+import io.holdfast.agent.system.Neighbours;
 import io.holdfast.agent.system.OrphanedConnections;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
@@ -14,15 +15,14 @@ import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -194,27 +194,25 @@ public final class RunEnds {
     }
 
     private void awaitQueuedWrites(LocalRun localRun) throws InterruptedException {
-        for (String datastore : localRun.datastores()) {
-            Optional<Integer> port = Drivers.port(welcomes.last(), datastore);
-            boolean said = false;
-            while (port.isPresent() && holdData(port.get())) {
-                if (!said) {
-                    LOG.warn(
-                            "VM {} run {}: waiting for writes that the kernel still holds",
-                            localRun.vmId(),
-                            localRun.run());
-                    said = true;
-                }
-                Thread.sleep(POLL_MILLIS);
+        List<Integer> ports = Drivers.ports(welcomes.last(), localRun.datastores());
+        for (boolean said = false; queuedWrites(ports) instanceof String why; said = true) {
+            if (!said) {
+                LOG.warn("VM {} run {}: waiting for {}", localRun.vmId(), localRun.run(), why);
             }
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
-    private static boolean holdData(int port) {
+    /** Null: the kernel's network holds none any more. */
+    private static @Nullable String queuedWrites(List<Integer> ports) {
         try {
-            return OrphanedConnections.holdData(port);
+            if (OrphanedConnections.holdData(ports)) {
+                return "writes that the kernel still holds";
+            }
+            Neighbours.dropWaitingPackets();
+            return null;
         } catch (IOException e) {
-            throw new UncheckedIOException("can't tell whether writes are queued", e);
+            return "writes that the kernel may hold: " + e.getMessage();
         }
     }
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The C compiler compares the product's numbers with Debian's headers for each architecture. */
 class NativeNumbersTest {
     private static final String HEADERS = "elf errno fcntl poll sched signal stddef time sys/ioctl sys/mman sys/prctl "
-            + "sys/socket sys/syscall scsi/sg linux/audit linux/if_packet linux/ipmi linux/seccomp linux/watchdog";
+            + "sys/socket sys/syscall scsi/sg linux/audit linux/if_packet linux/ipmi linux/seccomp linux/watchdog "
+            + "linux/rtnetlink";
     private static final Pattern CONSTANT =
             Pattern.compile("static final (?:int|long|short) ([A-Z_0-9]+) = (-?[0-9][^;]*);");
     private static final String LAYOUTS = """
@@ -28,6 +29,7 @@ class NativeNumbersTest {
             sizeof(sg_io_hdr_t) == 88 && offsetof(sg_io_hdr_t, dxferp) == 16 && offsetof(sg_io_hdr_t, status) == 64
             offsetof(struct ipmi_req, msg.data) == 32 && offsetof(struct ipmi_recv, msg.data) == 40
             offsetof(struct seccomp_data, args) == 16
+            sizeof(struct nlmsghdr) == 16 && sizeof(struct ndmsg) == 12 && offsetof(struct ndmsg, ndm_state) == 8
             """;
 
     @TempDir

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -117,11 +116,11 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
     }
 
     /** See {@link StorageDriver#port}. */
-    public static Optional<Integer> port(Welcome welcome, String datastoreId) {
+    public static List<Integer> ports(Welcome welcome, Collection<String> datastoreIds) {
         return welcome.getDatastoresList().stream()
-                .filter(datastore -> datastore.getDatastoreId().equals(datastoreId))
-                .findFirst()
-                .flatMap(datastore -> of(datastore).port());
+                .filter(datastore -> datastoreIds.contains(datastore.getDatastoreId()))
+                .flatMap(datastore -> of(datastore).port().stream())
+                .toList();
     }
 
     /** Whether all these datastores are known, and each has the ability {@code writesNoFile}. */

@@ -35,8 +35,8 @@ class DriversTest {
 
     @Test
     void queuedWritesAreAwaitedOnThePortOfAnIscsiPortal() {
-        assertThat(Drivers.port(WELCOME, "iscsi")).contains(3261);
-        assertThat(Drivers.port(WELCOME, "path")).isEmpty();
+        assertThat(Drivers.ports(WELCOME, List.of("iscsi"))).contains(3261);
+        assertThat(Drivers.ports(WELCOME, List.of("path"))).isEmpty();
     }
 
     @Test
