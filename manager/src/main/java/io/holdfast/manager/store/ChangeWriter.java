@@ -27,6 +27,7 @@ import static org.jooq.impl.DSL.val;
 
 import io.holdfast.core.Change;
 import io.holdfast.core.TimelineEntry;
+import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -61,6 +62,7 @@ final class ChangeWriter {
     private final List<Row6<Long, String, String, String, String, String>> lineRows = new ArrayList<>();
     private final Map<VmId, Placement> placements = new LinkedHashMap<>();
     private final Map<VmId, Recovery> recoveries = new LinkedHashMap<>();
+    private final Map<VmId, GuestFence> fences = new LinkedHashMap<>();
     private final List<String> recovered = new ArrayList<>();
     private long nextProof;
     private long nextTimeline;
@@ -98,8 +100,8 @@ final class ChangeWriter {
     }
 
     /**
-     * A dead host brings dozens of proofs, lines, placements and recoveries, and a statement costs more than its rows:
-     * they go together.
+     * A dead host brings dozens of proofs, lines, placements, fences and recoveries, and a statement costs more than
+     * its rows: they go together.
      */
     void apply(List<Change> changes) {
         changes.forEach(this::apply);
@@ -126,6 +128,7 @@ final class ChangeWriter {
                                 TIMELINE.CONTENT)
                         .valuesOfRows(part));
         inParts(List.copyOf(placements.values()), this::putPlacements);
+        inParts(List.copyOf(fences.values()), this::putFences);
         inParts(recovered, part -> write.deleteFrom(RECOVERIES).where(RECOVERIES.VM_ID.in(part)));
         inParts(List.copyOf(recoveries.values()), this::putRecoveries);
     }
@@ -154,6 +157,16 @@ final class ChangeWriter {
                         PLACEMENTS.RUN,
                         PLACEMENTS.HOST_ID,
                         PLACEMENTS.CONTENT)
+                .valuesOfRows(rows)
+                .onDuplicateKeyUpdate()
+                .setNonPrimaryKeyToExcluded();
+    }
+
+    private Query putFences(List<GuestFence> all) {
+        var rows = all.stream()
+                .map(each -> row(each.vm().value(), cluster.value(), json.write(each)))
+                .toList();
+        return write.insertInto(GUEST_FENCES, GUEST_FENCES.VM_ID, GUEST_FENCES.CLUSTER_ID, GUEST_FENCES.CONTENT)
                 .valuesOfRows(rows)
                 .onDuplicateKeyUpdate()
                 .setNonPrimaryKeyToExcluded();
@@ -287,17 +300,11 @@ final class ChangeWriter {
                         .where(SERVICES.CLUSTER_ID.eq(cluster.value()))
                         .and(SERVICES.ID.eq(remove.name()))
                         .execute();
-            case Change.PutGuestFence put ->
-                put(
-                        GUEST_FENCES,
-                        Map.of(GUEST_FENCES.VM_ID, put.fence().vm().value()),
-                        Map.of(
-                                GUEST_FENCES.CLUSTER_ID,
-                                cluster.value(),
-                                GUEST_FENCES.CONTENT,
-                                json.write(put.fence())));
-            case Change.RemoveGuestFence remove ->
+            case Change.PutGuestFence put -> fences.put(put.fence().vm(), put.fence());
+            case Change.RemoveGuestFence remove -> {
+                fences.remove(remove.vm());
                 remove(GUEST_FENCES, GUEST_FENCES.VM_ID, remove.vm().value());
+            }
             case Change.PutPlacement put -> placements.put(put.placement().vm(), put.placement());
             case Change.RemovePlacement remove -> {
                 placements.remove(remove.vm());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.core.Change;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
@@ -160,10 +161,12 @@ class SqlLedgerTest {
 
     private static Change anyChange(Random random, int number) {
         VmId vm = new VmId("v" + random.nextInt(300));
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(6)) {
             case 0 -> new Change.PutPlacement(Placement.of(vm, number, new HostId("h1"), "boot", List.of(), List.of()));
             case 1 -> new Change.RemovePlacement(vm);
             case 2 -> new Change.PutRecovery(Recovery.begin(vm, null, Stage.ISOLATED, null, number));
+            case 3 -> new Change.PutGuestFence(new GuestFence(vm, number, 0, null, List.of(), null));
+            case 4 -> new Change.RemoveGuestFence(vm);
             default -> new Change.RemoveRecovery(vm);
         };
     }
