@@ -376,7 +376,10 @@ public final class Manager implements AutoCloseable {
         ticks = leading.startTicks(Duration.ofMillis(TICK_MILLIS), agents);
         workers.every("backlog", Duration.ofSeconds(1), backlog::look);
         workers.every("database-watch", Duration.ofMillis(TICK_MILLIS), database::look);
-        workers.every("power-monitor", Duration.ofSeconds(1), monitor::pause, monitor::round);
+        workers.every("power-monitor", Duration.ofSeconds(1), monitor::pause, () -> {
+            clusters.states().forEach(runner.passwords()::readAhead);
+            monitor.round();
+        });
         workers.every("sign-of-life", Duration.ofSeconds(1), monitor::seekSigns);
         performance.start(workers);
         readiness.start(workers);

@@ -151,8 +151,8 @@ final class CrashingLedger implements Ledger {
     }
 
     @Override
-    public Optional<String> secret(String reference) {
-        return inner.secret(reference);
+    public Map<String, String> secrets(List<String> references) {
+        return inner.secrets(references);
     }
 
     @Override

@@ -30,7 +30,6 @@ import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.StartVm;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -50,15 +49,12 @@ public final class CommandRunner {
     private final PowerControl power;
     private final HostSigns signs = new HostSigns();
     private final FormerRuns formerRuns = new FormerRuns();
-    private final Ledger ledger;
+    private final BmcPasswords passwords;
     private final CephRequests ceph;
     private final ManagerClock clock;
     private final BiConsumer<HostId, PowerReading> readings;
     /** The contract's answer to a probe doesn't repeat whom it was about. */
     private final Map<OperationId, Command.ProbePeer> probes = new ConcurrentHashMap<>();
-
-    /** By reference. A changed password gets a new reference, so none is ever stale. */
-    private final Map<String, String> passwords = new ConcurrentHashMap<>();
 
     private volatile BiConsumer<State, StartVm.Builder> starts = (state, start) -> {};
     private volatile Arrivals arrivals = (state, host, start) -> {};
@@ -81,7 +77,7 @@ public final class CommandRunner {
         this.signer = signer;
         this.power = power;
         this.ceph = ceph;
-        this.ledger = ledger;
+        passwords = new BmcPasswords(ledger);
         this.clock = clock;
         this.readings = readings;
     }
@@ -210,14 +206,11 @@ public final class CommandRunner {
      * BMC refuses.
      */
     public BmcAccess access(Bmc bmc) {
-        return BmcAccess.of(bmc, this::password);
+        return BmcAccess.of(bmc, passwords::of);
     }
 
-    private Optional<String> password(String reference) {
-        Optional<String> password =
-                Optional.ofNullable(passwords.get(reference)).or(() -> ledger.secret(reference));
-        password.ifPresent(known -> passwords.put(reference, known));
-        return password;
+    public BmcPasswords passwords() {
+        return passwords;
     }
 
     /**

@@ -69,7 +69,12 @@ public interface Ledger extends AutoCloseable {
     Optional<OperationRecord> operation(String key);
 
     /** A BMC password by its reference. */
-    Optional<String> secret(String reference);
+    default Optional<String> secret(String reference) {
+        return Optional.ofNullable(secrets(List.of(reference)).get(reference));
+    }
+
+    /** Those of these secrets that are stored, by reference. */
+    Map<String, String> secrets(List<String> references);
 
     /** Takings of the leadership, newest first. */
     List<SwitchOverRecord> switchOvers(int limit);

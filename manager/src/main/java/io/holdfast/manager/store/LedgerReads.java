@@ -61,6 +61,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jooq.Condition;
@@ -301,11 +302,11 @@ final class LedgerReads {
                         new OperationRecord(key, row.getFingerprint(), row.getStatus(), box.unmarked(row.getBody()))));
     }
 
-    Optional<String> secret(String reference) {
-        return session.run(read -> read.select(SECRETS.SEALED)
+    Map<String, String> secrets(List<String> references) {
+        return session.run(read -> read.select(SECRETS.REFERENCE, SECRETS.SEALED)
                 .from(SECRETS)
-                .where(SECRETS.REFERENCE.eq(reference))
-                .fetchOptional(row -> box.open(row.value1())));
+                .where(SECRETS.REFERENCE.in(references))
+                .fetchMap(SECRETS.REFERENCE, row -> box.open(row.value2())));
     }
 
     List<SwitchOverRecord> switchOvers(int limit) {

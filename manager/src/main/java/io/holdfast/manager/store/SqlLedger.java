@@ -426,8 +426,8 @@ public final class SqlLedger implements Ledger {
     }
 
     @Override
-    public Optional<String> secret(String reference) {
-        return reads.secret(reference);
+    public Map<String, String> secrets(List<String> references) {
+        return reads.secrets(references);
     }
 
     @Override

@@ -160,14 +160,24 @@ public final class PowerMonitor {
         long turn = 0;
         for (State state : clusters.states()) {
             for (Host host : state.hosts().values()) {
-                Sought next = state.leading() ? nextRead(state, host) : null;
-                if (next != null && turn * APART_MILLIS < 1000 && asking.add(host.id())) {
-                    sought.put(host.id(), next);
+                if (state.leading()
+                        && turn * APART_MILLIS < 1000
+                        && nextRead(state, host) != null
+                        && asking.add(host.id())) {
                     long waitMillis = APART_MILLIS * turn++;
                     workers.once("power-reading", () -> read(host.id(), waitMillis));
                 }
             }
         }
+    }
+
+    /** A regular read shows the sign as well as one that is made for it. */
+    private void countForSign(HostId id) {
+        clusters.of(id).map(ClusterLoop::state).ifPresent(state -> {
+            if (state.hosts().get(id) instanceof Host host && nextRead(state, host) instanceof Sought next) {
+                sought.put(id, next);
+            }
+        });
     }
 
     /** Null: none is needed, or none would help. */
@@ -214,6 +224,7 @@ public final class PowerMonitor {
                 if (bmc == null || clusters.busy()) {
                     return;
                 }
+                countForSign(host);
                 PowerReading reading = power.survey(access.apply(bmc));
                 if (bmc.equals(bmcOf(host))) {
                     surveyed(host, bmc, reading);
