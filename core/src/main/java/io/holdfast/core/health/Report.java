@@ -4,7 +4,7 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -231,9 +231,9 @@ public record Report(
     private static List<LeaseObservation> inOrder(List<LeaseObservation> observations) {
         for (int at = 1; at < observations.size(); at++) {
             if (observations.get(at - 1).host().compareTo(observations.get(at).host()) > 0) {
-                return observations.stream()
-                        .sorted(Comparator.comparing(LeaseObservation::host))
-                        .toList();
+                LeaseObservation[] sorted = observations.toArray(new LeaseObservation[0]);
+                Arrays.sort(sorted, (one, other) -> one.host().compareTo(other.host()));
+                return List.of(sorted);
             }
         }
         return observations;

@@ -59,8 +59,6 @@ import io.holdfast.protocol.agent.WorkOnDisks;
 import io.holdfast.protocol.agent.WriteMailbox;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Translates the core's commands into messages for agents. */
 public final class AgentCommands {
@@ -181,18 +179,13 @@ public final class AgentCommands {
 
     /** A grant is no command on the wire: it has no operation, and gets no answer. */
     public static ManagerMessage message(Command.Grant grant) {
-        return ManagerMessage.newBuilder()
-                .setGrant(Grant.newBuilder()
-                        .setGiven(LeaderInstant.newBuilder()
-                                .setEpoch(grant.epoch())
-                                .setNanos(grant.givenNanos()))
-                        .setBootId(grant.bootId())
-                        .setReportSentNanos(grant.reportSentNanos())
-                        .putAllGraceMillis(grant.graceMillis().entrySet().stream()
-                                .collect(
-                                        Collectors.toMap(grace -> grace.getKey().value(), Map.Entry::getValue)))
-                        .addAllLeases(generations(grant.leases())))
-                .build();
+        Grant.Builder given = Grant.newBuilder()
+                .setGiven(LeaderInstant.newBuilder().setEpoch(grant.epoch()).setNanos(grant.givenNanos()))
+                .setBootId(grant.bootId())
+                .setReportSentNanos(grant.reportSentNanos());
+        grant.graceMillis().forEach((datastore, millis) -> given.putGraceMillis(datastore.value(), millis));
+        grant.leases().forEach(lease -> given.addLeases(generation(lease)));
+        return ManagerMessage.newBuilder().setGrant(given).build();
     }
 
     private static SharedPath sharedPath(io.holdfast.core.inventory.Datastore.Location.SharedPath shared) {
@@ -399,12 +392,14 @@ public final class AgentCommands {
     }
 
     private static List<LeaseGeneration> generations(List<io.holdfast.core.placement.LeaseGeneration> generations) {
-        return generations.stream()
-                .map(generation -> LeaseGeneration.newBuilder()
-                        .setDatastoreId(generation.datastore().value())
-                        .setGeneration(generation.generation())
-                        .build())
-                .toList();
+        return generations.stream().map(AgentCommands::generation).toList();
+    }
+
+    private static LeaseGeneration generation(io.holdfast.core.placement.LeaseGeneration generation) {
+        return LeaseGeneration.newBuilder()
+                .setDatastoreId(generation.datastore().value())
+                .setGeneration(generation.generation())
+                .build();
     }
 
     private static WriteMailbox mailbox(Command.WriteMailbox write) {

@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,12 +104,10 @@ public final class AgentReports {
     public static io.holdfast.core.health.Report report(Report report, List<VmStatus> vms, List<HostDevice> devices) {
         return new io.holdfast.core.health.Report(
                 report.getSequence(),
-                report.getLeasesList().stream().map(AgentReports::lease).toList(),
+                each(report.getLeasesList(), AgentReports::lease),
                 vms,
-                report.getUplinksList().stream().map(AgentReports::uplink).toList(),
-                report.getObservationsList().stream()
-                        .map(AgentReports::observation)
-                        .toList(),
+                each(report.getUplinksList(), AgentReports::uplink),
+                each(report.getObservationsList(), AgentReports::observation),
                 report.getLibvirtConnected(),
                 new Watchdog(
                         report.getWatchdog().getArmed(),
@@ -119,9 +118,7 @@ public final class AgentReports {
                 report.getCpuLoadCores(),
                 report.getMemoryUsedBytes(),
                 report.getInventoryComplete(),
-                report.getManagementUplinksList().stream()
-                        .map(AgentReports::uplink)
-                        .toList(),
+                each(report.getManagementUplinksList(), AgentReports::uplink),
                 report.getHighestCommit(),
                 report.hasLeaseProfile() ? profile(report.getLeaseProfile()) : null,
                 report.getSentNanos(),
@@ -133,6 +130,18 @@ public final class AgentReports {
                         guestCpus(report),
                         NetworkReports.of(report),
                         devices));
+    }
+
+    /** For these short lists, a stream would cost more than the translation. */
+    private static <T, R> List<R> each(List<T> told, Function<T, R> translate) {
+        if (told.isEmpty()) {
+            return List.of();
+        }
+        List<R> all = new ArrayList<>(told.size());
+        for (T one : told) {
+            all.add(translate.apply(one));
+        }
+        return all;
     }
 
     /** What a host can give a guest. */

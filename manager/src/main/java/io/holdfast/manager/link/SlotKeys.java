@@ -95,9 +95,11 @@ public final class SlotKeys {
                 }
             }
         }
-        report.getLeasesList().stream()
-                .filter(LeaseStatus::getForgedRecord)
-                .forEach(lease -> forged.add(new DatastoreId(lease.getDatastoreId())));
+        for (LeaseStatus lease : report.getLeasesList()) {
+            if (lease.getForgedRecord()) {
+                forged.add(new DatastoreId(lease.getDatastoreId()));
+            }
+        }
         long inUse = keyInUse(report, known);
         return new Checked(
                 sound == null ? report : sound.build(),
@@ -138,7 +140,9 @@ public final class SlotKeys {
         if (!key.seals().test(seen)) {
             return false;
         }
-        provenKeys.put(seen.getHostId(), key);
+        if (key.last().isEmpty()) {
+            provenKeys.put(seen.getHostId(), key);
+        }
         if (key.last().size() < MOST_REMEMBERED) {
             key.last().put(seen.getDatastoreId(), seen);
         }
@@ -152,9 +156,10 @@ public final class SlotKeys {
 
     /** A slot that is not being renewed may still bear the key that is known. */
     private static long keyInUse(Report report, long known) {
-        return report.getLeasesList().stream()
-                .mapToLong(lease -> lease.getHeld() && lease.getSlotKey() >= 0 ? lease.getSlotKey() : known)
-                .min()
-                .orElse(known);
+        long oldest = report.getLeasesCount() == 0 ? known : Long.MAX_VALUE;
+        for (LeaseStatus lease : report.getLeasesList()) {
+            oldest = Math.min(oldest, lease.getHeld() && lease.getSlotKey() >= 0 ? lease.getSlotKey() : known);
+        }
+        return oldest;
     }
 }

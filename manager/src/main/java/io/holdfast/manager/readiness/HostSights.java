@@ -11,6 +11,7 @@ import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.Report;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +75,11 @@ public final class HostSights {
 
     /** @param reasons why the host can't save a TPM, by the name of the VM */
     public void unsavedTpms(HostId host, Map<String, String> reasons) {
-        unsavedTpms.put(host, Map.copyOf(reasons));
+        if (reasons.isEmpty()) {
+            unsavedTpms.remove(host);
+        } else {
+            unsavedTpms.put(host, Map.copyOf(reasons));
+        }
     }
 
     Map<String, String> unsavedTpms(HostId host) {
@@ -83,7 +88,11 @@ public final class HostSights {
 
     /** @param vms ids of those that lack the Secure Boot certificates of 2023 */
     public void oldSecureBoot(HostId host, Collection<String> vms) {
-        oldSecureBoot.put(host, vms.stream().map(VmId::new).collect(Collectors.toSet()));
+        if (vms.isEmpty()) {
+            oldSecureBoot.remove(host);
+        } else {
+            oldSecureBoot.put(host, vms.stream().map(VmId::new).collect(Collectors.toSet()));
+        }
     }
 
     Set<VmId> oldSecureBoot(HostId host) {
@@ -92,13 +101,21 @@ public final class HostSights {
 
     /** Notes how long its bonds and its paths to SANs need to get over a fault. */
     public void pauses(HostId host, Report report) {
-        bonds.put(host, report.getHardware().getBondsList());
-        pathPauses.put(
-                host,
-                report.getLeasesList().stream()
-                        .filter(lease -> lease.getPathPauseMillis() > 0)
-                        .collect(Collectors.toMap(
-                                LeaseStatus::getDatastoreId, LeaseStatus::getPathPauseMillis, Math::max)));
+        keep(bonds, host, report.getHardware().getBondsList());
+        Map<String, Long> paths = new HashMap<>();
+        for (LeaseStatus lease : report.getLeasesList()) {
+            if (lease.getPathPauseMillis() > 0) {
+                paths.merge(lease.getDatastoreId(), lease.getPathPauseMillis(), Math::max);
+            }
+        }
+        keep(pathPauses, host, paths);
+    }
+
+    /** Nearly every report repeats it, and each stored copy would be work for the collector. */
+    private static <T> void keep(Map<HostId, T> known, HostId host, T told) {
+        if (!told.equals(known.get(host))) {
+            known.put(host, told);
+        }
     }
 
     List<Pause> pauses(HostId host, Collection<Datastore> datastores) {

@@ -180,6 +180,9 @@ public final class RestartPlanning {
     public static List<Map<VmId, List<HostId>>> hostsToAvoid(StepDraft turn, List<PlanVm> vms) {
         Map<VmId, List<HostId>> degraded = new HashMap<>();
         Map<VmId, List<HostId>> left = new HashMap<>();
+        boolean allSound = HostCapacity.failing(turn).isEmpty()
+                && turn.health.values().stream()
+                        .allMatch(health -> health.degraded().isEmpty());
         for (PlanVm vm : vms) {
             // Its guest was ended for another host, so it does not return when its former one does.
             if (turn.recoveries.get(vm.id()) instanceof Recovery recovery
@@ -188,7 +191,7 @@ public final class RestartPlanning {
                     && !former.host().equals(chosen)) {
                 left.put(vm.id(), List.of(former.host()));
             }
-            List<HostId> hosts = degradedFor(turn, turn.vm(vm.id()));
+            List<HostId> hosts = allSound ? List.of() : degradedFor(turn, turn.vm(vm.id()));
             if (!hosts.isEmpty()) {
                 degraded.put(vm.id(), hosts);
             }
