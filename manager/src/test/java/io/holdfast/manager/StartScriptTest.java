@@ -50,11 +50,8 @@ class StartScriptTest {
     }
 
     @Test
-    void aLargeHeapGetsTheConcurrentCollectorWhereTheRuntimeHasIt() throws IOException {
-        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024"))).contains("+UseSerialGC");
-        Files.writeString(
-                Files.createDirectories(directory.resolve("lib/server")).resolve("libjvm.so"), "ShenandoahGCMode");
-        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024"))).contains("+UseShenandoahGC");
+    void aLargeHeapIsCollectedInShortStops() throws IOException {
+        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024"))).contains("+UseG1GC", "MaxGCPauseMillis");
         assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "512"))).contains("+UseSerialGC");
     }
 
