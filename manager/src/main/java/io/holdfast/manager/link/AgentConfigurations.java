@@ -158,15 +158,17 @@ public final class AgentConfigurations {
         return welcome.build();
     }
 
-    /** Sends each host of this state its greeting anew. */
+    /** Sends each connected host of this state its greeting anew. */
     public void sendAll(State state, AgentLink link) {
         Circle circle = circle(state);
         for (Host host : state.hosts().values()) {
-            link.send(
-                    host.id().value(),
-                    ManagerMessage.newBuilder()
-                            .setWelcome(of(state, host, circle))
-                            .build());
+            if (link.reaches(host.id().value())) {
+                link.send(
+                        host.id().value(),
+                        ManagerMessage.newBuilder()
+                                .setWelcome(of(state, host, circle))
+                                .build());
+            }
         }
     }
 

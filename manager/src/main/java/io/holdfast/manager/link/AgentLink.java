@@ -14,6 +14,11 @@ public interface AgentLink {
      */
     boolean send(String hostId, ManagerMessage message);
 
+    /** False: the host has no stream now, so a message for it need not be made. */
+    default boolean reaches(String hostId) {
+        return true;
+    }
+
     /**
      * All that had reached this machine so long before this call has been told to the listener. Waits a moment for that
      * time to become 0.

@@ -73,6 +73,9 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     /** Messages that wait for an agent which reads none. Later ones are dropped, as for an agent that is away. */
     private static final int MOST_UNSENT = 10_000;
 
+    /** Fewer hosts would not fill a batch of reports. */
+    private static final int BATCHED_HOSTS = 200;
+
     private static final String REPLACED =
             "This host has been enrolled anew since:" + " copy the folder of the last enrolment, or enrol it again";
     private static final long RENEWAL_PAUSE_NANOS = TimeUnit.HOURS.toNanos(12);
@@ -91,6 +94,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     private final LazyAuthority authority;
     private final LongSupplier wallMillis;
     private final LinkThreads threads = new LinkThreads();
+    private final VerifiedChains verified;
     private final Server server;
 
     /**
@@ -115,7 +119,8 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
         this.wallMillis = wallMillis;
         this.authority = authority;
         var keys = new AdvancedTlsX509KeyManager();
-        var trust = new HostTrust(authority::wallMillis);
+        verified = new VerifiedChains(authority.verifiedChains());
+        var trust = new HostTrust(authority::wallMillis, verified);
         authority.follow(() -> {
             IssuedCertificate own = authority.managerCertificate(names);
             keys.updateIdentityCredentials(
@@ -165,6 +170,11 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
     }
 
     @Override
+    public boolean reaches(String hostId) {
+        return streams.containsKey(hostId);
+    }
+
+    @Override
     public long unreadNanos() throws InterruptedException {
         return threads.unreadNanos();
     }
@@ -203,6 +213,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             Thread.currentThread().interrupt();
         }
         threads.close();
+        verified.close();
     }
 
     private static InputStream pem(String text) {
@@ -286,6 +297,10 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
 
         @Override
         public StreamObserver<Carried> carry(StreamObserver<Carried> answers) {
+            ReadPauses pauses = threads.pauses(threads.afterRound());
+            pauses.hold();
+            // However the call ends, its context is cancelled.
+            Context.current().addListener(_ -> pauses.release(), Runnable::run);
             return listener.dialled(HOST_ID.get(), (ServerCallStreamObserver<Carried>) answers);
         }
     }
@@ -304,6 +319,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
         private final ServerCallStreamObserver<ManagerMessage> answers;
         private final RepeatedVms vms = new RepeatedVms();
         private final ReportBacklog reports = new ReportBacklog(threads.afterRound(), this::reported);
+        private final ReadPauses pauses = threads.pauses(threads.afterRound());
         private int unsent;
         private boolean ended;
         private volatile String authorities = "";
@@ -335,6 +351,9 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                 return false;
             }
             answers.onNext(message);
+            if (!message.hasGrant()) {
+                pauses.hurry();
+            }
             return true;
         }
 
@@ -357,6 +376,9 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
             }
             if (message.hasReport()) {
                 reports.read(vms.putBack(message.getReport()));
+                if (streams.size() >= BATCHED_HOSTS) {
+                    pauses.plan();
+                }
                 return;
             }
             reports.flush();

@@ -6,6 +6,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -21,9 +22,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 final class HostTrust extends X509ExtendedTrustManager {
     private final LongSupplier wallMillis;
+    private final VerifiedChains verified;
     private volatile List<X509Certificate> authorities = List.of();
 
-    HostTrust(LongSupplier wallMillis) {
+    private interface Check {
+        void by(X509ExtendedTrustManager usual) throws CertificateException;
+    }
+
+    HostTrust(LongSupplier wallMillis, VerifiedChains verified) {
+        this.verified = verified;
         this.wallMillis = wallMillis;
     }
 
@@ -31,7 +38,22 @@ final class HostTrust extends X509ExtendedTrustManager {
         authorities = List.copyOf(present);
     }
 
-    private X509ExtendedTrustManager asOf(X509Certificate[] chain) throws CertificateException {
+    /** Of a chain that has passed, only the dates can fail later. TLS itself proves that the client has the key. */
+    private void check(X509Certificate[] chain, Check check) throws CertificateException {
+        List<X509Certificate> trusted = authorities;
+        long begins = chain.length == 0 ? 0 : chain[0].getNotBefore().getTime();
+        Date date = new Date(Math.max(begins, wallMillis.getAsLong()));
+        String digest = VerifiedChains.digest(trusted, chain);
+        boolean inDate = Arrays.stream(chain)
+                .noneMatch(each -> date.before(each.getNotBefore()) || date.after(each.getNotAfter()));
+        if (!inDate || !verified.has(digest)) {
+            check.by(usual(trusted, date));
+            verified.add(digest);
+        }
+    }
+
+    private static X509ExtendedTrustManager usual(List<X509Certificate> authorities, Date date)
+            throws CertificateException {
         try {
             var parameters = new PKIXBuilderParameters(
                     authorities.stream()
@@ -39,8 +61,7 @@ final class HostTrust extends X509ExtendedTrustManager {
                             .collect(Collectors.toSet()),
                     null);
             parameters.setRevocationEnabled(false);
-            long begins = chain.length == 0 ? 0 : chain[0].getNotBefore().getTime();
-            parameters.setDate(new Date(Math.max(begins, wallMillis.getAsLong())));
+            parameters.setDate(date);
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             factory.init(new CertPathTrustManagerParameters(parameters));
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
@@ -51,17 +72,17 @@ final class HostTrust extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        asOf(chain).checkClientTrusted(chain, type);
+        check(chain, usual -> usual.checkClientTrusted(chain, type));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-        asOf(chain).checkClientTrusted(chain, type, socket);
+        check(chain, usual -> usual.checkClientTrusted(chain, type, socket));
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        asOf(chain).checkClientTrusted(chain, type, engine);
+        check(chain, usual -> usual.checkClientTrusted(chain, type, engine));
     }
 
     @Override

@@ -41,6 +41,11 @@ public final class LateLink implements AgentLink {
     }
 
     @Override
+    public boolean reaches(String hostId) {
+        return link instanceof AgentLink opened && opened.reaches(hostId);
+    }
+
+    @Override
     public void drop(String hostId) {
         AgentLink opened = link;
         if (opened != null) {

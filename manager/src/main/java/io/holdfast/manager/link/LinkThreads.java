@@ -15,6 +15,9 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.unix.IntegerUnixChannelOption;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -38,11 +41,17 @@ final class LinkThreads implements AutoCloseable {
 
     private static final ChannelOption<Integer> SO_RCVBUFFORCE = new IntegerUnixChannelOption("SO_RCVBUFFORCE", 1, 33);
 
-    private final int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    private static final Duration BATCH = Duration.ofMillis(20);
+
+    /** On two cores, one thread would lose too much to the compilers after a start. */
+    private final int count = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
+
     private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
             count,
             new DefaultThreadFactory("agent-link", true),
             Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+
+    private final Map<Executor, ReadPauses> pauses = new ConcurrentHashMap<>();
 
     /** Opens when each thread has finished a round that began after {@link #askedNanos}. */
     private CountDownLatch rounds = new CountDownLatch(0);
@@ -88,6 +97,11 @@ final class LinkThreads implements AutoCloseable {
         throw new IllegalStateException(Thread.currentThread() + " reads no connection");
     }
 
+    /** @param thread as {@link #afterRound} gives it */
+    ReadPauses pauses(Executor thread) {
+        return pauses.computeIfAbsent(thread, _ -> new ReadPauses(thread, BATCH));
+    }
+
     /** See {@link AgentLink#unreadNanos}. */
     synchronized long unreadNanos() throws InterruptedException {
         long now = System.nanoTime();
@@ -102,9 +116,15 @@ final class LinkThreads implements AutoCloseable {
     private CountDownLatch ask() {
         CountDownLatch done = new CountDownLatch(count);
         for (EventExecutor thread : group) {
+            ReadPauses its = pauses(thread);
+            its.hold();
+            Runnable read = () -> {
+                its.release();
+                done.countDown();
+            };
             // The present round may have begun earlier. What a task schedules runs after the next one.
             thread.execute(() -> {
-                var _ = thread.schedule(done::countDown, 0, TimeUnit.NANOSECONDS);
+                var _ = thread.schedule(read, 0, TimeUnit.NANOSECONDS);
             });
         }
         return done;

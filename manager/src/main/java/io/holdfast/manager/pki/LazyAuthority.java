@@ -96,6 +96,11 @@ public final class LazyAuthority {
         CertificateAuthority.writePrivate(directory.resolve(FIRST_FORM), pem);
     }
 
+    /** Where this node notes which hosts' certificates it has verified. A backup leaves folders out. */
+    public Path verifiedChains() {
+        return directory.resolve("cache/verified-hosts");
+    }
+
     /** By which certificates are valid, and due. */
     public long wallMillis() {
         return wallMillis.getAsLong();
