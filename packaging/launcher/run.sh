@@ -135,6 +135,7 @@ command_simulate() {
 }
 
 command_bench() {
+  local options=()
   require_jdk
   build bench
   if [[ " $* " = *" live "* ]]; then
@@ -143,10 +144,13 @@ command_bench() {
     train manager
     HOLDFAST_MANAGER_LIB=$(class_path manager)
     export HOLDFAST_MANAGER_LIB HOLDFAST_MANAGER_CACHE=$HOLDFAST_HOME/manager/target/holdfast-manager.aot
+    # The played agents share its cores, so they spend little on collections, compilations and Netty's search for leaks.
+    options=(-Xms1g -XX:+UseTransparentHugePages -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=800
+      -Xlog:disable -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled)
   fi
   if [[ " $* " = *" --console "* ]]; then build_console; fi
   # No thread of its collector runs beside what is measured.
-  run_java bench io.holdfast.bench.Main -XX:+UseSerialGC -- "$@"
+  run_java bench io.holdfast.bench.Main -XX:+UseSerialGC "${options[@]}" -- "$@"
 }
 
 # The distribution: what an upgrade of a pair takes; and the packages made of it.

@@ -51,14 +51,6 @@ final class PlayedFleet implements AutoCloseable {
         for (int index = 0; index < count; index++) {
             addCluster("load" + index, (hosts + index) / count);
         }
-        System.err.println("Connecting " + hosts + " agents");
-        for (int at = 0; at < hosts; at++) {
-            var _ = clock.scheduleWithFixedDelay(
-                    agents.get(at)::beat,
-                    at * PlayedAgent.INTERVAL_NANOS / hosts,
-                    PlayedAgent.INTERVAL_NANOS,
-                    TimeUnit.NANOSECONDS);
-        }
         awaitHealthy();
         for (int index = 0; index < count; index++) {
             manager.send(
@@ -89,6 +81,14 @@ final class PlayedFleet implements AutoCloseable {
         clusters.add(storage);
         while (storage.hosts.size() < hosts) {
             addHost(cluster, storage);
+        }
+        // Before the next cluster, for the manager would probe all silent hosts meanwhile.
+        for (int at = 0; at < hosts; at++) {
+            var _ = clock.scheduleWithFixedDelay(
+                    storage.hosts.get(at)::beat,
+                    at * PlayedAgent.INTERVAL_NANOS / hosts,
+                    PlayedAgent.INTERVAL_NANOS,
+                    TimeUnit.NANOSECONDS);
         }
     }
 
@@ -146,11 +146,9 @@ final class PlayedFleet implements AutoCloseable {
                 () -> agents.stream().filter(PlayedAgent::powered).allMatch(PlayedAgent::welcomed));
         await(
                 "all hosts are healthy",
-                () -> manager.get("/hosts")
-                                .path("items")
-                                .valueStream()
-                                .filter(host -> host.path("state").asText().equals("ok"))
-                                .count()
+                () -> manager.get("/hosts?overview=true&limit=1")
+                                .at("/sums/healthy")
+                                .asInt()
                         == living);
     }
 
@@ -188,7 +186,7 @@ final class PlayedFleet implements AutoCloseable {
             if (System.nanoTime() - begun > PATIENCE.toNanos()) {
                 throw new IllegalStateException("waited " + PATIENCE.toMinutes() + " minutes in vain until " + what);
             }
-            // A list of a thousand hosts is work for the manager, and the question must not be the load.
+            // A look at a thousand hosts is work for the manager, and the question must not be the load.
             LockSupport.parkNanos(Math.clamp(
                     4 * (System.nanoTime() - asked), PlayedAgent.INTERVAL_NANOS / 5, 2 * PlayedAgent.INTERVAL_NANOS));
         }
