@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
 final class LinkThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LinkThreads.class);
     private static final long WAIT_MILLIS = 20;
-    private static final int ACCEPTS_A_ROUND = 128;
+    static final int ACCEPTS_A_ROUND = 32;
+    private static final int BACKLOG = 512;
     /** An agent may send so much that is not read. The size is fixed, which also saves the pings that would tune it. */
     private static final int WINDOW_BYTES = 1 << 20;
 
@@ -62,10 +63,7 @@ final class LinkThreads implements AutoCloseable {
     NettyServerBuilder serve(NettyServerBuilder server) {
         return server.bossEventLoopGroup(group)
                 .workerEventLoopGroup(group)
-                .withOption(ChannelOption.SO_BACKLOG, 2 * ACCEPTS_A_ROUND)
-                .withOption(
-                        ChannelOption.RECVBUF_ALLOCATOR,
-                        new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(ACCEPTS_A_ROUND))
+                .withOption(ChannelOption.SO_BACKLOG, BACKLOG)
                 .flowControlWindow(WINDOW_BYTES)
                 .channelFactory(LinkThreads::listener);
     }
@@ -74,11 +72,14 @@ final class LinkThreads implements AutoCloseable {
      * The kernel must take the whole window: an agent gives a connection up that takes nothing for 3 s, and its new
      * handshake would put the manager further behind. Only unread bytes take memory.
      */
-    private static ServerChannel listener() {
+    static ServerChannel listener() {
         if (!Epoll.isAvailable()) {
             return new NioServerSocketChannel();
         }
         ServerChannel channel = new EpollServerSocketChannel();
+        // Netty guesses whether more is waiting, and with epoll that guess ends each round after one connection.
+        var accepts = new ServerChannelRecvByteBufAllocator().respectMaybeMoreData(false);
+        channel.config().setRecvByteBufAllocator(accepts.maxMessagesPerRead(ACCEPTS_A_ROUND));
         try {
             boolean _ = channel.config().setOption(SO_RCVBUFFORCE, 2 * WINDOW_BYTES);
         } catch (ChannelException unprivileged) {
