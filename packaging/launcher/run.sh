@@ -146,6 +146,7 @@ command_bench() {
     export HOLDFAST_MANAGER_LIB HOLDFAST_MANAGER_CACHE=$HOLDFAST_HOME/manager/target/holdfast-manager.aot
     # The played agents share its cores, so they spend little on collections, compilations and Netty's search for leaks.
     options=(-Xms1g -XX:+UseTransparentHugePages -XX:FreqInlineSize=50 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=800
+      -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=20000 -XX:Tier4CompileThreshold=100000
       -Xlog:disable -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled)
   fi
   if [[ " $* " = *" --console "* ]]; then build_console; fi
