@@ -11,6 +11,7 @@ import io.holdfast.core.StoredState;
 import io.holdfast.core.decision.Core;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.health.Hello;
+import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.engine.Inbox.Item;
@@ -245,7 +246,13 @@ public final class ClusterLoop implements AutoCloseable {
 
     private void run() {
         try {
+            boolean favoured = false;
             while (!stopped) {
+                if (!favoured && state.hosts().size() > Cluster.CROWD) {
+                    // A lost rack is a second of this thread's work, and all its starts wait for that.
+                    ThreadPriority.raise();
+                    favoured = true;
+                }
                 take(inbox.take());
             }
         } catch (InterruptedException stop) {
