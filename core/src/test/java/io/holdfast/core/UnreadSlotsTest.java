@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.health.LeaseObservation;
+import io.holdfast.core.inventory.HostId;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,8 +40,8 @@ class UnreadSlotsTest {
                 .isTrue();
     }
 
-    @Test
-    void aLateReaderOfADeadHostStopsNoGrantOfARestoredManager() {
+    /** @param shown what an observer reports in place of the dead host's slot */
+    private boolean aRestoredManagerGrants(BiFunction<HostId, LeaseObservation, Stream<LeaseObservation>> shown) {
         StoredState backup = world.database.stored;
         world.request(new Request.StopVm(world.on(2).getFirst(), true, 0));
         world.run(2000);
@@ -46,14 +49,60 @@ class UnreadSlotsTest {
         world.told = (host, report) -> FewWitnesses.with(
                 report,
                 report.observations().stream()
-                        .map(seen -> dead(seen) && host.equals(World.host(1))
-                                ? FewWitnesses.withoutRuns(seen, seen.generation(), 1000)
-                                : seen)
+                        .flatMap(seen -> dead(seen) ? shown.apply(host, seen) : Stream.of(seen))
                         .toList());
         world.run(10_000);
         assertThat(world.state.stored().old()).isTrue();
         world.commands.clear();
         world.run(1000);
-        assertThat(world.sent(Command.Grant.class)).isNotEmpty();
+        return !world.sent(Command.Grant.class).isEmpty();
+    }
+
+    private static LeaseObservation lately(LeaseObservation seen, int laterGenerations) {
+        return FewWitnesses.withoutRuns(seen, seen.generation() + laterGenerations, 1000);
+    }
+
+    @Test
+    void aLateReaderOfADeadHostStopsNoGrantOfARestoredManager() {
+        assertThat(aRestoredManagerGrants(
+                        (host, seen) -> Stream.of(host.equals(World.host(1)) ? lately(seen, 0) : seen)))
+                .isTrue();
+    }
+
+    @Test
+    void aReaderOfALaterWriteStopsThoseGrants() {
+        assertThat(aRestoredManagerGrants(
+                        (host, seen) -> Stream.of(host.equals(World.host(2)) ? lately(seen, 1) : seen)))
+                .isFalse();
+    }
+
+    @Test
+    void aWitnessThatHasNotSeenTheExpiryStopsThoseGrants() {
+        assertThat(aRestoredManagerGrants((host, seen) -> Stream.of(
+                        host.equals(World.host(1))
+                                ? seen
+                                : new LeaseObservation(
+                                        seen.datastore(),
+                                        seen.host(),
+                                        seen.generation(),
+                                        seen.sequence(),
+                                        1000,
+                                        true,
+                                        seen.management(),
+                                        seen.business(),
+                                        0,
+                                        seen.vms()))))
+                .isFalse();
+    }
+
+    @Test
+    void lateReadersAloneShowNoHostDead() {
+        assertThat(aRestoredManagerGrants((_, seen) -> Stream.of(lately(seen, 0))))
+                .isFalse();
+    }
+
+    @Test
+    void aSlotThatNobodyReadsShowsNoHostDead() {
+        assertThat(aRestoredManagerGrants((_, _) -> Stream.empty())).isFalse();
     }
 }

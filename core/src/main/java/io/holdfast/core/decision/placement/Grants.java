@@ -7,7 +7,6 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaderInstant;
-import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Datastore;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The second leg of the leases (safety argument, section 4). The leader answers each report with a grant, and the host
@@ -89,9 +87,7 @@ public final class Grants {
                 .filter(lease -> lease.held() && lease.legs().two())
                 .map(lease -> new LeaseGeneration(lease.datastore(), lease.generation()))
                 .toList();
-        if (leases.isEmpty()
-                || !noOlderAgent(turn)
-                || !turn.hosts().keySet().stream().allMatch(other -> obeysNoLeader(turn, other))) {
+        if (leases.isEmpty() || !noOlderAgent(turn) || !OtherLeaders.ruledOut(turn)) {
             return;
         }
         String boot = Objects.requireNonNull(turn.health(host).hello()).bootId();
@@ -102,33 +98,6 @@ public final class Grants {
         }
         turn.commands.add(new Command.Grant(
                 report.highestEpoch(), host, LeaderInstant.NO_CLOCK, boot, report.sentNanos(), leases, Map.of()));
-    }
-
-    /** Another leader would not count these grants. So each host must show that it has none, or have been seen dead. */
-    private static boolean obeysNoLeader(StepDraft turn, HostId host) {
-        if (turn.health(host).reporting() && turn.health(host).report() instanceof Report own) {
-            return own.leases().stream().noneMatch(lease -> lease.readAfter().ofALeader());
-        }
-        int expiryMillis = LeaseInForce.of(turn, host).expiryMillis();
-        List<LeaseObservation> slots = turn.health.values().stream()
-                .filter(HostHealth::reporting)
-                .flatMap(observer -> Stream.ofNullable(observer.report()))
-                .flatMap(seen -> seen.observationsOf(host).stream())
-                .toList();
-        return !slots.isEmpty()
-                && slots.stream()
-                        .allMatch(slot ->
-                                slot.unchangedMillis() >= expiryMillis || seenLonger(slot, slots, expiryMillis));
-    }
-
-    /** An agent that is no witness may have begun to read the slot only lately. */
-    private static boolean seenLonger(LeaseObservation slot, List<LeaseObservation> all, int millis) {
-        return slot.runsLeftOut()
-                && all.stream()
-                        .anyMatch(other -> other.unchangedMillis() >= millis
-                                && other.datastore().equals(slot.datastore())
-                                && other.generation() == slot.generation()
-                                && other.sequence() == slot.sequence());
     }
 
     /** An older agent can't tell when it has read a slot, so it could never prove the expiry of a granted lease. */
