@@ -16,6 +16,7 @@ import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
@@ -192,6 +193,19 @@ class ClusterLoopTest {
             assertThat(loop.mark().get(10, TimeUnit.SECONDS)).isTrue();
         }
         assertThat(shell.heardNanos).containsExactly(1L, 2L, 60L, 61L, 100L);
+    }
+
+    @Test
+    void aHostThatWasRemovedHasNoCluster() throws Exception {
+        try (ClusterLoop loop = new ClusterLoop(restored(), ledger(), () -> new Now(1, 0), new Shell())) {
+            Clusters clusters = new Clusters();
+            clusters.add(loop);
+            assertThat(clusters.of(HOST)).contains(loop);
+            loop.follow(stored.apply(new Change.RemoveHost(HOST)));
+            loop.start();
+            assertThat(loop.mark().get(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(clusters.of(HOST)).isEmpty();
+        }
     }
 
     private final class Shell implements ClusterLoop.Shell {

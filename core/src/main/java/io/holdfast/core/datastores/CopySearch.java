@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.renewals.Renewal;
 import io.holdfast.core.renewals.UnseenRenewals;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,10 @@ public final class CopySearch {
     /** An observer, and what it reads in a slot. */
     private record Sight(HostHealth observer, LeaseObservation slot) {}
 
+    /** The host of a slot. A dead one is in the report of every other. */
+    private record Owner(@Nullable Renewal made, boolean reports) {}
+
+    private final Map<HostId, Owner> owners = new HashMap<>();
     private final Copies copies;
     private final Datastore datastore;
     private final Sides before;
@@ -59,11 +64,12 @@ public final class CopySearch {
 
     private void sort(Sight sight) {
         HostId host = sight.slot().host();
-        Renewal made = copies.renewal(host, datastore.id());
-        if (made == null || !uses(host)) {
+        Owner owner = owners.computeIfAbsent(
+                host, id -> new Owner(uses(id) ? copies.renewal(id, datastore.id()) : null, reports(id)));
+        if (!(owner.made() instanceof Renewal made)) {
             return;
         }
-        boolean reports = reports(host);
+        boolean reports = owner.reports();
         boolean cached = !reports && !before.split() && datastore.location() instanceof Datastore.Location.Iscsi;
         if (made.missedBy(sight.slot(), cached ? CACHED_RENEWALS : Copies.LATE_RENEWALS)) {
             blind.add(sight);

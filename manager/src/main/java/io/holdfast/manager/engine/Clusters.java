@@ -3,6 +3,7 @@ package io.holdfast.manager.engine;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.replay.Recording;
 import java.util.Collection;
@@ -20,7 +21,10 @@ public final class Clusters {
 
     private final Map<ClusterId, ClusterLoop> loops = new ConcurrentSkipListMap<>();
     /** Where each host was found last. Every report asks. */
-    private final Map<HostId, ClusterLoop> homes = new ConcurrentHashMap<>();
+    private final Map<HostId, Home> homes = new ConcurrentHashMap<>();
+
+    /** @param hosts of its cluster at that time */
+    private record Home(ClusterLoop loop, Map<HostId, Host> hosts) {}
 
     private volatile Limits limits = Limits.NONE;
     private volatile @Nullable Consumer<Recording> records;
@@ -70,15 +74,20 @@ public final class Clusters {
     }
 
     /** The cluster that this host belongs to. */
+    @SuppressWarnings("ReferenceEquality") // The state's maps never change.
     public Optional<ClusterLoop> of(HostId host) {
-        ClusterLoop known = homes.get(host);
-        if (known != null && known.state().hosts().containsKey(host)) {
-            return Optional.of(known);
+        if (homes.get(host) instanceof Home known
+                && known.hosts() == known.loop().state().hosts()) {
+            return Optional.of(known.loop());
         }
-        Optional<ClusterLoop> found = loops.values().stream()
-                .filter(loop -> loop.state().hosts().containsKey(host))
-                .findFirst();
-        found.ifPresentOrElse(loop -> homes.put(host, loop), () -> homes.remove(host));
-        return found;
+        for (ClusterLoop loop : loops.values()) {
+            Map<HostId, Host> hosts = loop.state().hosts();
+            if (hosts.containsKey(host)) {
+                homes.put(host, new Home(loop, hosts));
+                return Optional.of(loop);
+            }
+        }
+        homes.remove(host);
+        return Optional.empty();
     }
 }

@@ -332,7 +332,7 @@ public final class AgentLinkServer implements AgentLink, AutoCloseable {
                 String localAddress,
                 String remoteAddress,
                 ServerCallStreamObserver<ManagerMessage> answers) {
-            this.hostId = hostId;
+            this.hostId = hostId.intern(); // As the ids from the database are.
             ofHost = locks.computeIfAbsent(hostId, _ -> new Object());
             this.certificate = certificate;
             shown = HostCertificate.of(certificate);

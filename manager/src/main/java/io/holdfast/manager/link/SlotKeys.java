@@ -46,6 +46,11 @@ public final class SlotKeys {
     /** By host. Only a seal that holds puts a key here, so made-up hosts take no room. */
     private final Map<String, Proven> provenKeys = new ConcurrentHashMap<>();
 
+    /** The number of a host's key, as these facts have it. Each slot in each report asks. */
+    private record InUse(Map<HostId, HostFacts> facts, long number) {}
+
+    private final Map<String, InUse> inUse = new ConcurrentHashMap<>();
+
     private final BiFunction<String, Long, byte[]> secrets;
     private final Map<String, Long> numbers = new ConcurrentHashMap<>();
 
@@ -100,12 +105,12 @@ public final class SlotKeys {
                 forged.add(new DatastoreId(lease.getDatastoreId()));
             }
         }
-        long inUse = keyInUse(report, known);
+        long oldest = keyInUse(report, known);
         return new Checked(
                 sound == null ? report : sound.build(),
-                inUse,
+                oldest,
                 List.copyOf(forged),
-                inUse != known || !forged.isEmpty());
+                oldest != known || !forged.isEmpty());
     }
 
     /**
@@ -141,7 +146,7 @@ public final class SlotKeys {
             return false;
         }
         if (key.last().isEmpty()) {
-            provenKeys.put(seen.getHostId(), key);
+            provenKeys.put(seen.getHostId().intern(), key);
         }
         if (key.last().size() < MOST_REMEMBERED) {
             key.last().put(seen.getDatastoreId(), seen);
@@ -149,9 +154,17 @@ public final class SlotKeys {
         return true;
     }
 
-    private static long keyInUse(State state, HostId host) {
+    @SuppressWarnings("ReferenceEquality") // The state's maps never change.
+    private long keyInUse(State state, HostId host) {
+        if (inUse.get(host.value()) instanceof InUse known && known.facts() == state.facts()) {
+            return known.number();
+        }
         HostFacts facts = state.facts().get(host);
-        return facts == null ? 0 : facts.slotKey();
+        if (facts == null) {
+            return 0;
+        }
+        inUse.put(facts.host().value(), new InUse(state.facts(), facts.slotKey()));
+        return facts.slotKey();
     }
 
     /** A slot that is not being renewed may still bear the key that is known. */

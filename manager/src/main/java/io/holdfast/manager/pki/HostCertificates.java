@@ -69,8 +69,9 @@ public final class HostCertificates {
         long begun = workers.nanos();
         try {
             List<AccessRecord> rows = ledger.access(List.of(KIND.name(), HOLDER.name()));
-            holders = HOLDER.among(rows);
-            enrolments = KIND.among(rows);
+            // Hashed, because each message of an agent asks.
+            holders = new HashMap<>(HOLDER.among(rows));
+            enrolments = new HashMap<>(KIND.among(rows));
             readNanos = begun;
         } catch (StorageException away) {
             LOG.debug("The enrolments can't be read now: {}", away.getMessage());

@@ -64,9 +64,10 @@ public final class RecordJson {
     private static JsonMapper.Builder strict() {
         SimpleModule ids = new SimpleModule("ids");
         id(ids, ClusterId.class, ClusterId::value, ClusterId::new);
-        id(ids, HostId.class, HostId::value, HostId::new);
+        // Thousands of records name the same hosts and datastores, and each step compares those ids.
+        id(ids, HostId.class, HostId::value, text -> new HostId(text.intern()));
         id(ids, VmId.class, VmId::value, VmId::new);
-        id(ids, DatastoreId.class, DatastoreId::value, DatastoreId::new);
+        id(ids, DatastoreId.class, DatastoreId::value, text -> new DatastoreId(text.intern()));
         id(ids, VolumeId.class, VolumeId::value, VolumeId::new);
         id(ids, SnapshotId.class, SnapshotId::value, SnapshotId::new);
         id(ids, RuleId.class, RuleId::value, RuleId::new);
