@@ -2,7 +2,9 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.decision.readiness.HostFailures;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
+import io.holdfast.core.decision.readiness.ReserveProof;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Datastore;
@@ -19,6 +21,7 @@ import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.readiness.Readiness;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.settings.HaMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +46,30 @@ class ReadinessTest {
         }
         return ReadinessCheck.of(
                 world.state, world.now(), new ManagerFacts("test", pair, nodes, 400L, wall - 3_600_000, ROOMY, known));
+    }
+
+    @Test
+    void thePlansOfFailuresAreKeptUntilTheRoomChanges() {
+        HostFailures first = plans(null);
+        world.run(2000);
+        assertThat(plans(first)).isSameAs(first);
+        world.request(new Request.StopVm(world.on(2).getFirst(), true, 0));
+        world.run(2000);
+        assertThat(plans(first)).isNotSameAs(first);
+    }
+
+    private HostFailures plans(@Nullable HostFailures former) {
+        List<HostFailures> used = new ArrayList<>();
+        ReadinessCheck.of(
+                world.state,
+                world.now(),
+                Told.facts(world),
+                occupancy -> {
+                    used.add(HostFailures.of(occupancy, former));
+                    return used.getLast();
+                },
+                ReserveProof::of);
+        return used.getLast();
     }
 
     private ManagerFacts.OfHost power(PowerState state, long agoMillis) {

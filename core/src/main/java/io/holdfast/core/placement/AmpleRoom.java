@@ -32,7 +32,11 @@ public final class AmpleRoom {
     private final Board board;
     private final Map<HostId, Integer> hostIndex = new HashMap<>();
     private final Map<HostId, List<Integer>> unitsOn = new HashMap<>();
-    private final Map<Integer, int[]> takers = new HashMap<>();
+    private final Map<Demand, int[]> takers = new HashMap<>();
+
+    /** All that decides which hosts can take a unit. The allowed hosts are those with its devices. */
+    private record Demand(BitSet allowed, double cores, double bytes) {}
+
     /** Hosts with a VM that is away from the VMs to which a strict rule binds it. The argument leaves these out. */
     private final Set<HostId> torn = new HashSet<>();
     /** By unit, the present host of each VM that a strict rule keeps apart from the unit. */
@@ -164,10 +168,10 @@ public final class AmpleRoom {
         return false;
     }
 
-    /** The hosts that could take the unit now. They are the same in all failures, so they are looked for once. */
+    /** The hosts that could take the unit now. They are the same in all failures, and for all units of a kind. */
     private int[] takers(int unit) {
         return takers.computeIfAbsent(
-                unit,
+                new Demand(board.allowed(unit), board.cpu()[unit], board.memory()[unit]),
                 _ -> board.allowed(unit).stream()
                         .filter(host -> board.fits(unit, host))
                         .toArray());

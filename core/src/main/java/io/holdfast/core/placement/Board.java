@@ -168,6 +168,9 @@ final class Board {
     }
 
     private void applyRules(Map<VmId, Integer> unitOf) {
+        if (problem.rules().isEmpty()) {
+            return;
+        }
         Map<HostId, Integer> hostIndex = new HashMap<>();
         for (int host = 0; host < hosts.size(); host++) {
             hostIndex.put(hosts.get(host).id(), host);
@@ -391,17 +394,20 @@ final class Board {
         return allowed.get(unit);
     }
 
-    /** The best host that can take the unit now, or -1. */
+    /** The best host that can take the unit now, or -1. Ties go to the first host. */
     int bestHost(int unit, boolean tight) {
         int best = -1;
         double bestScore = Double.POSITIVE_INFINITY;
-        for (int host = allowed.get(unit).nextSetBit(0);
-                host >= 0;
-                host = allowed.get(unit).nextSetBit(host + 1)) {
-            if (!fits(unit, host) || !permitted(unit, host)) {
+        BitSet open = allowed.get(unit);
+        boolean bound = !groups.get(unit).isEmpty()
+                || hostRank.get(unit) != null
+                || members.get(unit).getFirst().preferred() != null;
+        for (int host = open.nextSetBit(0); host >= 0; host = open.nextSetBit(host + 1)) {
+            if (!fits(unit, host) || (bound && !permitted(unit, host))) {
                 continue;
             }
-            double score = score(unit, host, tight);
+            double score =
+                    (bound ? preference(unit, host) : 0) + (tight ? -fullness(unit, host) : clusterScore(unit, host));
             if (score < bestScore) {
                 bestScore = score;
                 best = host;
@@ -410,10 +416,8 @@ final class Board {
         return best;
     }
 
-    /**
-     * Lower is better. Soft rules come first, then where it was, then the cluster's score; ties go to the first host.
-     */
-    private double score(int unit, int host, boolean tight) {
+    /** Lower is better. Soft rules come first, then where it was. Both outweigh the cluster's score. */
+    private double preference(int unit, int host) {
         double score = 0;
         for (Group group : groups.get(unit)) {
             if (group.apart) {
@@ -430,7 +434,7 @@ final class Board {
         if (preferred != null && preferred.equals(hosts.get(host).id())) {
             score -= 1e3;
         }
-        return score + (tight ? -fullness(unit, host) : clusterScore(unit, host));
+        return score;
     }
 
     private double fullness(int unit, int host) {

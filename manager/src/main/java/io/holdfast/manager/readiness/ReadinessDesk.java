@@ -7,6 +7,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.ceph.PoolFacts;
 import io.holdfast.core.decision.readiness.CpuModelCheck;
+import io.holdfast.core.decision.readiness.HostFailures;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.SecureBootCheck;
 import io.holdfast.core.decision.readiness.SiteCheck;
@@ -83,6 +84,7 @@ public final class ReadinessDesk {
     private final ReserveWatch reserves = new ReserveWatch();
     private final RecoveryWatch recoveryTimes;
     private final Map<ClusterId, Readiness> latest = new ConcurrentHashMap<>();
+    private final Map<ClusterId, HostFailures> planned = new ConcurrentHashMap<>();
     private final List<Function<State, List<Check>>> sources = new CopyOnWriteArrayList<>();
     private volatile Function<DatastoreId, Optional<PoolFacts>> pools = datastore -> Optional.empty();
 
@@ -137,7 +139,7 @@ public final class ReadinessDesk {
         workers.every("recovery-times", Duration.ofSeconds(5), () -> recoveryTimes.round(parts.clusters()));
     }
 
-    /** A round plans the failure of every host. So the pause grows, by a millisecond for each VM. */
+    /** A round may plan the failure of every host. So the pause grows, by a millisecond for each VM. */
     private Duration pause() {
         long vms = parts.clusters().states().stream()
                 .mapToLong(state -> state.vms().size())
@@ -186,6 +188,7 @@ public final class ReadinessDesk {
                 state,
                 parts.clock().get(),
                 facts(state),
+                occupancy -> planned.compute(state.cluster().id(), (_, former) -> HostFailures.of(occupancy, former)),
                 occupancy -> reserves.prove(state.cluster().id(), occupancy));
         reserves.note(state.cluster(), judged.checks(), now().wallMillis());
         List<Check> checks = new ArrayList<>(judged.checks());

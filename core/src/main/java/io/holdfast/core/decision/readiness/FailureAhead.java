@@ -16,7 +16,6 @@ import io.holdfast.core.placement.Plan;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.recovery.Waiting;
 import java.util.Collection;
-import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -33,12 +32,12 @@ final class FailureAhead {
     private final LeaseView seen;
     private final Plan plan;
 
-    FailureAhead(StepDraft turn, ManagerFacts facts, Host host, FailurePlans plans) {
+    FailureAhead(StepDraft turn, ManagerFacts facts, Host host, Plan found) {
         this.turn = turn;
         this.facts = facts;
         this.host = host;
         this.seen = LeaseView.of(turn, host.id());
-        Plan found = plans.atOnce(List.of(host.id()));
+
         TreeMap<VmId, Waiting> refused = new TreeMap<>(found.refused());
         refused.replaceAll((vm, why) -> RestartPlanning.whyNotStarted(turn, vm, why));
         this.plan = new Plan(found.placed(), refused, found.givenUp());

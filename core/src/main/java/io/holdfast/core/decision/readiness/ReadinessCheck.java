@@ -35,22 +35,33 @@ public final class ReadinessCheck {
         return of(state, now, facts, ReserveProof::of);
     }
 
+    /** Judges a cluster with another proof of its reserve. */
+    public static Readiness of(State state, Now now, ManagerFacts facts, Function<Occupancy, Reserve> proof) {
+        return of(state, now, facts, occupancy -> HostFailures.of(occupancy, null), proof);
+    }
+
     /**
      * Judges a cluster.
      *
+     * @param planner {@link HostFailures#of}
      * @param proof {@link ReserveProof#of}, or what remembers its answers; not asked during a failover
      */
-    public static Readiness of(State state, Now now, ManagerFacts facts, Function<Occupancy, Reserve> proof) {
+    public static Readiness of(
+            State state,
+            Now now,
+            ManagerFacts facts,
+            Function<Occupancy, HostFailures> planner,
+            Function<Occupancy, Reserve> proof) {
         StepDraft turn = new StepDraft(state, now);
-        Occupancy occupancy = Occupancy.of(turn);
-        FailurePlans plans = new FailurePlans(occupancy);
+        HostFailures plans = planner.apply(Occupancy.of(turn));
+        Occupancy occupancy = plans.occupancy();
         List<Check> checks = new ArrayList<>(ClusterChecks.of(turn, facts));
         SharedDiskCheck.of(turn).ifPresent(checks::add);
         checks.addAll(EncryptionCheck.of(turn));
         PassthroughCheck.of(turn).ifPresent(checks::add);
         Map<HostId, FailureAhead> failures = new TreeMap<>();
         for (Host host : turn.hosts().values()) {
-            FailureAhead failure = new FailureAhead(turn, facts, host, plans);
+            FailureAhead failure = new FailureAhead(turn, facts, host, plans.planFor(host.id()));
             failures.put(host.id(), failure);
             checks.addAll(new HostChecks(turn, facts, host, failure).all());
         }

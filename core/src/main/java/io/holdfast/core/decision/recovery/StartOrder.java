@@ -44,12 +44,18 @@ final class StartOrder {
 
     static void run(StepDraft turn) {
         List<Recovery> placed = new ArrayList<>();
-        Map<HostId, Integer> starting = new HashMap<>();
-        int highest = Integer.MAX_VALUE;
         for (Recovery recovery : turn.recoveries.values()) {
             if (recovery.stage() == Stage.PLACED) {
                 placed.add(recovery);
-            } else if (recovery.stage() == Stage.STARTING && recovery.plannedHost() != null) {
+            }
+        }
+        if (placed.isEmpty()) {
+            return; // Each answer to a start comes here, and a rack brings hundreds.
+        }
+        Map<HostId, Integer> starting = new HashMap<>();
+        int highest = Integer.MAX_VALUE;
+        for (Recovery recovery : turn.recoveries.values()) {
+            if (recovery.stage() == Stage.STARTING && recovery.plannedHost() != null) {
                 starting.merge(recovery.plannedHost(), 1, Integer::sum);
                 boolean holdsUp = recovery.failover() != null
                         && !IoErrors.lasts(turn, recovery.vm())
