@@ -65,6 +65,7 @@ public final class ClusterLoop implements AutoCloseable {
     private volatile CompletableFuture<Boolean> nextCommit = new CompletableFuture<>();
     private volatile @Nullable Recorder recorder;
     private volatile boolean busy;
+    private volatile boolean calm;
     private volatile @Nullable Long doneNanos;
 
     /**
@@ -102,7 +103,7 @@ public final class ClusterLoop implements AutoCloseable {
         this.ledger = ledger;
         this.clock = clock;
         this.shell = shell;
-        inbox = new Inbox(cluster, clock);
+        inbox = new Inbox(cluster, clock, event -> calm && RoutineReports.isRoutine(state, event));
         this.thread =
                 Thread.ofPlatform().name("cluster-" + restored.cluster().name()).unstarted(this::run);
     }
@@ -396,6 +397,7 @@ public final class ClusterLoop implements AutoCloseable {
             if (taken.event() instanceof Event.Tick tick) {
                 doneNanos = tick.readNanos();
                 busy = Core.busy(state, tick.now());
+                calm = RoutineReports.calm(state);
             }
         }
     }

@@ -47,6 +47,7 @@ final class Inbox {
 
     private final ClusterId cluster;
     private final Supplier<Now> clock;
+    private final Predicate<Event> mayWait;
     /** By a number that grows. */
     private final LinkedHashMap<Long, Item> items = new LinkedHashMap<>();
 
@@ -56,7 +57,9 @@ final class Inbox {
     private boolean tickWaits;
     private long dropped;
 
-    Inbox(ClusterId cluster, Supplier<Now> clock) {
+    /** @param mayWait such an event wakes nobody, so it is taken with the next tick at the latest */
+    Inbox(ClusterId cluster, Supplier<Now> clock, Predicate<Event> mayWait) {
+        this.mayWait = mayWait;
         this.cluster = cluster;
         this.clock = clock;
     }
@@ -108,7 +111,9 @@ final class Inbox {
             return false;
         }
         items.put(++numbers, item);
-        notifyAll();
+        if (!(item instanceof Item.Learned(Event event) && mayWait.test(event))) {
+            notifyAll();
+        }
         return true;
     }
 
