@@ -14,14 +14,26 @@ class LiveBenchmarkTest {
     /** The rack dies under a new leader, which knows the host that died before only from its witnesses. */
     @Test
     void aRealManagerRestartsVmsOnSmallReports(@TempDir Path directory) throws Exception {
-        LiveOptions options = LiveOptions.of(List.of("--hosts", "16", "--vms", "2", "--seconds", "1", "--starve"));
-        Map<String, Double> figures = LiveBenchmark.measure(Path.of(".."), directory, options).stream()
-                .collect(Collectors.toMap(LiveBenchmark.Figure::benchmark, LiveBenchmark.Figure::value));
+        Map<String, Double> figures = measure(directory, "--hosts", "16", "--vms", "2", "--seconds", "1", "--starve");
         assertThat(figures)
                 .containsKeys("host", "rack", "stop", "recovered")
                 .containsEntry("fenced", 0.0)
                 .containsEntry("twice", 0.0);
         assertThat(figures.get("report")).as("bytes; 2,800 with all slots").isLessThan(1500);
+    }
+
+    /** From 200 hosts on, reports are read in batches. */
+    @Test
+    void aFullClusterGetsOverARestartAndALostRack(@TempDir Path directory) throws Exception {
+        assertThat(measure(directory, "--hosts", "250", "--vms", "2", "--seconds", "1"))
+                .containsKeys("host", "rack")
+                .containsEntry("fenced", 0.0)
+                .containsEntry("twice", 0.0);
+    }
+
+    private static Map<String, Double> measure(Path directory, String... options) throws Exception {
+        return LiveBenchmark.measure(Path.of(".."), directory, LiveOptions.of(List.of(options))).stream()
+                .collect(Collectors.toMap(LiveBenchmark.Figure::benchmark, LiveBenchmark.Figure::value));
     }
 
     @Test
