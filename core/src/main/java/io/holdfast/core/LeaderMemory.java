@@ -45,6 +45,7 @@ import org.pcollections.TreePSet;
  * @param probes what the probes of services have shown, by service/VM
  * @param leases what this leader has granted, and seen of the hosts' storage legs
  * @param lockedKeys as {@link Event.KeysLocked} told last
+ * @param standIn what the last step has found, if that was a report under an old database
  */
 public record LeaderMemory(
         long lastEventNanos,
@@ -74,7 +75,15 @@ public record LeaderMemory(
         PSortedSet<String> examined,
         PSortedMap<String, ProbeSight> probes,
         LeaseMemory leases,
-        PSortedSet<String> lockedKeys) {
+        PSortedSet<String> lockedKeys,
+        StandIn standIn) {
+    /** Whether a manager with an old database may give grants. */
+    public enum StandIn {
+        UNJUDGED,
+        ALLOWED,
+        REFUSED
+    }
+
     /** A new memory with the suspicions that a warm standby already has. */
     static LeaderMemory suspecting(Collection<HostId> hosts, PSortedSet<String> lockedKeys) {
         return new LeaderMemory(
@@ -105,7 +114,8 @@ public record LeaderMemory(
                 TreePSet.empty(),
                 TreePMap.empty(),
                 LeaseMemory.since(0),
-                lockedKeys);
+                lockedKeys,
+                StandIn.UNJUDGED);
     }
 
     /**

@@ -81,6 +81,10 @@ public final class StepDraft extends StepView {
     public PSortedMap<String, ProbeSight> probes;
     public LeaseMemory leases;
     public PSortedSet<String> lockedKeys;
+    public final LeaderMemory.StandIn lastStandIn;
+    /** It is not inherited, so a step that does not confirm it voids it. */
+    public LeaderMemory.StandIn standIn = LeaderMemory.StandIn.UNJUDGED;
+
     final List<Change> changes = new ArrayList<>();
     public final List<Command> commands = new ArrayList<>();
     /** Why a VM waits that is held back by a pause of HA. */
@@ -127,6 +131,7 @@ public final class StepDraft extends StepView {
         probes = state.working.probes();
         leases = state.working.leases();
         lockedKeys = state.working.lockedKeys();
+        lastStandIn = state.working.standIn();
         leading = leads && !databaseIsOld();
     }
 
@@ -159,7 +164,8 @@ public final class StepDraft extends StepView {
                 examined,
                 probes,
                 leases,
-                lockedKeys);
+                lockedKeys,
+                standIn);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.placement;
 
 import io.holdfast.core.Command;
 import io.holdfast.core.LeaderMemory;
+import io.holdfast.core.LeaderMemory.StandIn;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostFacts;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The second leg of the leases (safety argument, section 4). The leader answers each report with a grant, and the host
@@ -81,13 +83,16 @@ public final class Grants {
     /**
      * A manager with an old database carries the leases too. Its grant bears the host's own epoch, no clock and no
      * grace. So it shuts no newer database out, helps nobody to a proof, and ends before the next leader's wait does.
+     *
+     * @param replaced the host's report before this one; null: it did not count as reporting
      */
-    public static void standIn(StepDraft turn, HostId host, Report report) {
+    public static void standIn(StepDraft turn, HostId host, Report report, @Nullable Report replaced) {
+        turn.standIn = judgeStandIn(turn, report, replaced);
         List<LeaseGeneration> leases = report.leases().stream()
                 .filter(lease -> lease.held() && lease.legs().two())
                 .map(lease -> new LeaseGeneration(lease.datastore(), lease.generation()))
                 .toList();
-        if (leases.isEmpty() || !noOlderAgent(turn) || !OtherLeaders.ruledOut(turn)) {
+        if (leases.isEmpty() || turn.standIn != StandIn.ALLOWED) {
             return;
         }
         String boot = Objects.requireNonNull(turn.health(host).hello()).bootId();
@@ -98,6 +103,17 @@ public final class Grants {
         }
         turn.commands.add(new Command.Grant(
                 report.highestEpoch(), host, LeaderInstant.NO_CLOCK, boot, report.sentNanos(), leases, Map.of()));
+    }
+
+    /** The whole cluster is looked at only after another event, or for a report that can change the answer. */
+    private static StandIn judgeStandIn(StepDraft turn, Report report, @Nullable Report replaced) {
+        if (turn.lastStandIn != StandIn.UNJUDGED
+                && replaced != null
+                && replaced.knowsGrants() == report.knowsGrants()
+                && OtherLeaders.sayTheSame(turn, replaced, report)) {
+            return turn.lastStandIn;
+        }
+        return noOlderAgent(turn) && OtherLeaders.ruledOut(turn) ? StandIn.ALLOWED : StandIn.REFUSED;
     }
 
     /** An older agent can't tell when it has read a slot, so it could never prove the expiry of a granted lease. */

@@ -15,10 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Looks for a leader beside a manager with an old database. That leader would not count this manager's grants. Each
- * report asks, so all silent hosts are judged together.
- */
+/** Looks for a leader beside a manager with an old database. That leader would not count this manager's grants. */
 final class OtherLeaders {
     private record Write(HostId host, DatastoreId datastore, long generation, long sequence) {
         Write(LeaseObservation slot) {
@@ -26,7 +23,37 @@ final class OtherLeaders {
         }
     }
 
+    /** All that counts of a silent host's slot. */
+    private record Sight(Write write, boolean expired, boolean refutes) {}
+
     private OtherLeaders() {}
+
+    /** Whether {@link #ruledOut} gives the same answer with either report of one host. */
+    static boolean sayTheSame(StepDraft turn, Report one, Report other) {
+        return obeysALeader(one) == obeysALeader(other) && sights(turn, one).equals(sights(turn, other));
+    }
+
+    private static List<Sight> sights(StepDraft turn, Report report) {
+        List<Sight> sights = new ArrayList<>();
+        for (LeaseObservation slot : report.observations()) {
+            if (turn.hosts().containsKey(slot.host())
+                    && !turn.health(slot.host()).reporting()) {
+                boolean expired = slot.unchangedMillis()
+                        >= LeaseInForce.of(turn, slot.host()).expiryMillis();
+                sights.add(new Sight(new Write(slot), expired, !expired && !slot.runsLeftOut()));
+            }
+        }
+        return sights;
+    }
+
+    private static boolean obeysALeader(Report report) {
+        for (LeaseStatus lease : report.leases()) {
+            if (lease.readAfter().ofALeader()) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /** Whether each host shows that it obeys no leader, or has been seen dead. */
     static boolean ruledOut(StepDraft turn) {
@@ -35,10 +62,8 @@ final class OtherLeaders {
         for (HostId host : turn.hosts().keySet()) {
             HostHealth health = turn.health(host);
             if (health.reporting() && health.report() instanceof Report own) {
-                for (LeaseStatus lease : own.leases()) {
-                    if (lease.readAfter().ofALeader()) {
-                        return false;
-                    }
+                if (obeysALeader(own)) {
+                    return false;
                 }
                 reports.add(own);
             } else {

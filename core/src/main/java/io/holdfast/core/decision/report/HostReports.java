@@ -198,6 +198,7 @@ public final class HostReports {
         if (before.hello() == null) {
             return; // Without a hello it is unknown of which boot it speaks.
         }
+        Report replaced = before.reporting() ? before.report() : null;
         if (ofAnotherBoot(turn, host) || !before.connected()) {
             if (HostIdentity.another(turn, host, before.hello())) {
                 HostIdentity.claimed(turn, host, before.hello());
@@ -214,7 +215,7 @@ public final class HostReports {
         Strangers.reported(turn, report);
         if (!turn.leading) {
             if (turn.leads && turn.databaseIsOld()) {
-                Grants.standIn(turn, host, report);
+                Grants.standIn(turn, host, report, replaced);
                 ParkedRuns.underOldDatabase(turn, host, report);
             }
             return;
