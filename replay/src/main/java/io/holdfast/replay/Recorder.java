@@ -19,7 +19,7 @@ public final class Recorder {
     private static final long STRETCH_NANOS = 1_000_000_000L;
     /** Kept while all is well, so that a record begins before the first missed report. */
     private static final int CALM_STRETCHES = 3;
-    /** Kept while a host is suspect. */
+    /** Kept while a host with runs is suspect. One without may stay dead for weeks. */
     private static final int SUSPECT_STRETCHES = 30;
 
     /** Reports that are held for seconds reach the heap's old part, which a large manager can't afford. */
@@ -55,7 +55,8 @@ public final class Recorder {
         long nanos = event.now().monotonicNanos();
         if (stretches.isEmpty() || (!recording && nanos - stretches.getLast().beganNanos() >= STRETCH_NANOS)) {
             stretches.add(new Stretch(before, nanos, new ArrayList<>()));
-            boolean calm = before.working.suspects().isEmpty();
+            boolean calm = before.working.suspects().stream()
+                    .allMatch(host -> before.liveOn(host).isEmpty());
             forget(calm ? CALM_STRETCHES : SUSPECT_STRETCHES, calm ? CALM_STEPS : SUSPECT_STEPS);
         }
         stretches.getLast().steps().add(new Recording.Decision(event, step.changes(), step.commands()));
