@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.passthrough.HostDevice;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -64,10 +65,10 @@ final class Values {
 
     private final Secrets secrets = new Secrets();
 
-    /** Each report repeats the devices of its host, which may be hundreds. A repeated list is written as its number. */
-    private final IdentityHashMap<Object, Integer> writtenDevices = new IdentityHashMap<>();
+    /** Each report repeats the VMs and devices of its host. A repeated list is written as its number. */
+    private final IdentityHashMap<Object, Integer> writtenLists = new IdentityHashMap<>();
 
-    private final List<Object> readDevices = new ArrayList<>();
+    private final List<List<Object>> readLists = new ArrayList<>();
 
     void write(JsonGenerator out, Record value) throws IOException {
         write(out, value, value.getClass(), false);
@@ -90,7 +91,7 @@ final class Values {
                 out.writeEndArray();
             }
             case List<?> all
-            when isDevices(all) && writtenDevices.putIfAbsent(all, writtenDevices.size()) instanceof Integer known ->
+            when isRepeated(all) && writtenLists.putIfAbsent(all, writtenLists.size()) instanceof Integer known ->
                 out.writeNumber(known);
             case Collection<?> all -> {
                 out.writeStartArray();
@@ -104,8 +105,8 @@ final class Values {
         }
     }
 
-    private static boolean isDevices(List<?> all) {
-        return !all.isEmpty() && all.getFirst() instanceof HostDevice;
+    private static boolean isRepeated(List<?> all) {
+        return !all.isEmpty() && (all.getFirst() instanceof HostDevice || all.getFirst() instanceof VmStatus);
     }
 
     private void writeRecord(JsonGenerator out, Object value, boolean named) throws IOException {
@@ -175,17 +176,19 @@ final class Values {
     private Object collection(JsonParser in, Type type) throws IOException {
         if (in.currentToken() == JsonToken.VALUE_NUMBER_INT) {
             int known = in.getIntValue();
-            if (argument(type, 0) != HostDevice.class || known < 0 || known >= readDevices.size()) {
+            if (known < 0
+                    || known >= readLists.size()
+                    || readLists.get(known).getFirst().getClass() != argument(type, 0)) {
                 throw new IOException("there is no list " + known);
             }
-            return readDevices.get(known);
+            return readLists.get(known);
         }
         List<Object> all = new ArrayList<>();
         while (more(in)) {
             all.add(requireNonNull(value(in, argument(type, 0))));
         }
-        if (isDevices(all)) {
-            readDevices.add(List.copyOf(all));
+        if (isRepeated(all)) {
+            readLists.add(List.copyOf(all));
         }
         Class<?> raw = raw(type);
         if (SortedSet.class.isAssignableFrom(raw)) {
