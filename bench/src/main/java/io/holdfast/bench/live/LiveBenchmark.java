@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -118,8 +120,7 @@ public final class LiveBenchmark {
             LiveBenchmark bench = new LiveBenchmark(manager, fleet);
             bench.steady(seconds);
             bench.latency("page", "GET /vms, first 100 (median)", _ -> manager.get("/vms?limit=100"));
-            bench.latency(
-                    "search", "a search that matches every VM (median)", _ -> manager.get("/search?q=vm&limit=20"));
+            bench.search();
             bench.latency(
                     "write",
                     "a write (median)",
@@ -219,6 +220,20 @@ public final class LiveBenchmark {
 
     private long reports() {
         return fleet.agents.stream().mapToLong(agent -> agent.reports.sum()).sum();
+    }
+
+    /** A search that is shed is sent again, as its answer asks. The wait counts into its time. */
+    private void search() {
+        LongAdder sent = new LongAdder();
+        BooleanSupplier served = () -> {
+            sent.increment();
+            return manager.serves("/search?q=vm&limit=20");
+        };
+        latency(
+                "search",
+                "a search that matches every VM (median)",
+                _ -> PlayedFleet.await("a search is served", served));
+        add("shed", "searches that the manager has shed", sent.intValue() - SAMPLES, "");
     }
 
     private void latency(String name, String what, IntConsumer request) {

@@ -175,6 +175,27 @@ final class ManagerUnderLoad implements AutoCloseable {
         return send("GET", path, "");
     }
 
+    /** False: the manager is behind, and sheds this request. */
+    boolean serves(String path) {
+        try {
+            get(path);
+            return true;
+        } catch (UncheckedIOException failure) {
+            if (failure.getCause() instanceof BusyException) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    private static final class BusyException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        BusyException(String answer) {
+            super(answer);
+        }
+    }
+
     /** One request as root. The body has single quotes for double ones. A refusal is an exception. */
     JsonNode send(String method, String path, String body) {
         return send(method, path, body, true);
@@ -192,7 +213,9 @@ final class ManagerUnderLoad implements AutoCloseable {
             }
             HttpResponse<String> response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() >= 300) {
-                throw new IOException(response.body());
+                throw response.statusCode() == 503
+                        ? new BusyException(response.body())
+                        : new IOException(response.body());
             }
             return JSON.readTree(response.body());
         } catch (IOException failure) {

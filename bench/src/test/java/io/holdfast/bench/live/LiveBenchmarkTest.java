@@ -17,6 +17,7 @@ class LiveBenchmarkTest {
         Map<String, Double> figures = measure(directory, "--hosts", "16", "--vms", "2", "--seconds", "1", "--starve");
         assertThat(figures)
                 .containsKeys("host", "rack", "stop", "recovered")
+                .containsEntry("shed", 0.0)
                 .containsEntry("fenced", 0.0)
                 .containsEntry("twice", 0.0);
         assertThat(figures.get("report")).as("bytes; 2,800 with all slots").isLessThan(1500);
