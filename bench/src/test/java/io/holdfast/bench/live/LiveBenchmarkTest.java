@@ -1,7 +1,12 @@
 package io.holdfast.bench.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +40,29 @@ class LiveBenchmarkTest {
     private static Map<String, Double> measure(Path directory, String... options) throws Exception {
         return LiveBenchmark.measure(Path.of(".."), directory, LiveOptions.of(List.of(options))).stream()
                 .collect(Collectors.toMap(LiveBenchmark.Figure::benchmark, LiveBenchmark.Figure::value));
+    }
+
+    @Test
+    void aShedRequestIsNoFailureButAnErrorIs(@TempDir Path directory) throws Exception {
+        try (ManagerUnderLoad manager = new ManagerUnderLoad(Path.of(".."), directory, false)) {
+            manager.kill();
+            Files.writeString(
+                    Files.createDirectories(directory.resolve("state")).resolve("root.key"), "key");
+            HttpServer server =
+                    HttpServer.create(new InetSocketAddress("127.0.0.1", manager.restPort), 0, "/", call -> {
+                        call.sendResponseHeaders(
+                                Integer.parseInt(call.getRequestURI().getQuery()), -1);
+                        call.close();
+                    });
+            server.start();
+            try {
+                assertThat(manager.serves("/search?200")).isTrue();
+                assertThat(manager.serves("/search?503")).isFalse();
+                assertThatThrownBy(() -> manager.serves("/search?500")).isInstanceOf(UncheckedIOException.class);
+            } finally {
+                server.stop(0);
+            }
+        }
     }
 
     @Test
