@@ -54,7 +54,7 @@ final class BackupBench implements Callable<Integer> {
         List<Fault> faults = List.of(Fault.POWER_CUT, Fault.AGENT_KILL);
         for (int trial = 1; trial <= trials; trial++) {
             if (trial % 4 == 2) {
-                terminal.line(bench.breakOff(faults.get(trial / 4 % faults.size())));
+                terminal.line(bench.breakOff(faults.get(Seed.current().turn("backup", trial / 4) % faults.size())));
             } else if (trial == 3) {
                 terminal.line(bench.loseRepository());
             }

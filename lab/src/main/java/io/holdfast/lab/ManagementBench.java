@@ -66,7 +66,7 @@ final class ManagementBench {
     private void one(Lab lab, ManagementTrial trial, ManagementTrouble trouble, int number) {
         String title = trouble.word() + " " + (number + 1) + " of " + trials + ": ";
         try {
-            ManagementResult result = trial.run(trouble, number);
+            ManagementResult result = trial.run(trouble, Seed.current().turn(trouble.word(), number));
             results.computeIfAbsent(trouble, any -> new ArrayList<>()).add(result);
             terminal.line(title + describe(result));
             if (!result.lost().isEmpty() || result.twoLeaders() > 0) {

@@ -86,7 +86,7 @@ record PauseCase(String name, Place place, Away away, int seconds) {
         return new PauseCase(name, place, away, Math.min(seconds, most));
     }
 
-    /** @param trial from 1 */
+    /** @param trial from 1; chooses among the variants of the fault */
     PauseTrial.Result run(PausedCluster cluster, int trial) {
         PauseTrial pause = new PauseTrial(cluster);
         long millis = seconds * 1000L;

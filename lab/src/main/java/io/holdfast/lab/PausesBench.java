@@ -118,7 +118,8 @@ final class PausesBench implements Callable<Integer> {
             for (PauseCase one : chosen) {
                 List<PauseTrial.Result> results = new ArrayList<>();
                 for (int trial = 1; trial <= trials; trial++) {
-                    PauseTrial.Result result = one.atMost(atMost).run(cluster, trial);
+                    PauseTrial.Result result =
+                            one.atMost(atMost).run(cluster, Seed.current().turn(one.name(), trial));
                     harmless &= result.harmless();
                     results.add(result);
                     terminal.line(terminal.paint(

@@ -7,7 +7,6 @@ import io.holdfast.lab.NumberedGuest.Content;
 import io.holdfast.lab.SitesFigures.Harm;
 import io.holdfast.lab.SitesOracle.Boot;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /** The cases of {@link SitesBench} in which the guest, or a copy of it, starts at the other site, or must not. */
@@ -68,14 +67,14 @@ final class PlanTrials {
         for (int way = 0; way < 2; way++) {
             figures.note("millis", switchOver(plan, victim, former -> {
                 sites.until(() -> oracle.traits(former.vm, former.site).isEmpty(), () -> "the guest is not shut down");
-                restartManager(victim, 3_000);
+                restartManager("switch-over", victim, 3_000);
             }));
         }
     }
 
     /** The instant varies within that time, so that trials meet different steps. */
-    private void restartManager(BuiltSite site, long withinMillis) {
-        long delay = ThreadLocalRandom.current().nextLong(withinMillis);
+    private void restartManager(String during, BuiltSite site, long withinMillis) {
+        long delay = Seed.current().delayMillis(during, withinMillis);
         figures.note("killedAfterMillis", delay);
         Waiting.pause(delay);
         site.manager().kill();
@@ -108,7 +107,7 @@ final class PlanTrials {
         SitePlan plan = lab.plan(false);
         Boot former = loseSite(plan);
         SitePlan.Order order = plan.failOver(true);
-        restartManager((BuiltSite) order.site(), 1_500);
+        restartManager("recovery", (BuiltSite) order.site(), 1_500);
         figures.note("millis", recovered(plan, order, former));
         takeBack(plan, former);
     }

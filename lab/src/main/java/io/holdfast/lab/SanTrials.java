@@ -215,7 +215,8 @@ final class SanTrials implements AutoCloseable {
         StorageTrials.Result result = switch (name) {
             case "san-locked-out" -> lockOut.hang(guest, host);
             case "san-power-and-bmc" -> lockOut.powerCut(guest, host);
-            case "san-path", "san-reserved-path" -> onePath(guest, host, PATHS[trial % 2]);
+            case "san-path", "san-reserved-path" ->
+                onePath(guest, host, PATHS[Seed.current().turn(name, trial) % 2]);
             case "san-encrypted" -> new SanEncryptionTrial(this, lab).run(lun(SHARED, 1), trial);
             case "san-import" -> importAll(guest);
             case "san-no-path" -> noPath(guest, host);

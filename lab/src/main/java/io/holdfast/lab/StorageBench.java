@@ -137,7 +137,8 @@ final class StorageBench implements Callable<Integer> {
                         "-cp",
                         programs.classPath("agent"),
                         programs.home() + "/agent/src/test/java/io/holdfast/agent/storage/san/GroupKills.java",
-                        String.valueOf(trials * KILLS_A_TRIAL)))
+                        String.valueOf(trials * KILLS_A_TRIAL),
+                        String.valueOf(Seed.ofThisRun())))
                 .lines()
                 .filter(line -> line.matches("[0-9]+ (not-)?made"))
                 .toList();

@@ -69,14 +69,15 @@ final class StorageTrials {
 
     /** @param trial from 1 */
     Result run(String name, int trial) {
-        String step = STEPS.get((trial - 1) % STEPS.size());
+        int turn = Seed.current().turn(name, trial);
+        String step = STEPS.get(turn % STEPS.size());
         return switch (name) {
             case "move" -> move();
             case "move-power-cut" -> brokenMove(Fault.POWER_CUT, step);
             case "move-agent-kill" -> brokenMove(Fault.AGENT_KILL, step);
             case "move-manager-kill" -> brokenMove(Fault.MANAGER_KILL, step);
-            case "work-power-cut" -> brokenWork(trial, true);
-            case "work-manager-kill" -> brokenWork(trial, false);
+            case "work-power-cut" -> brokenWork(turn, true);
+            case "work-manager-kill" -> brokenWork(turn, false);
             case "snapshot" -> snapshot();
             case "backup" -> backup(trial);
             case "upload" ->
@@ -159,14 +160,14 @@ final class StorageTrials {
                 millis, "struck at '" + noted + "', the guest writes to the " + (moved ? "new" : "old") + " disk");
     }
 
-    private Result brokenWork(int trial, boolean hosts) {
+    private Result brokenWork(int turn, boolean hosts) {
         List<VolumeWorkTrial.Storage> storages = List.of(
                 new VolumeWorkTrial.Storage(FILES, "on-files", store.toString(), "ls -A " + store),
                 new VolumeWorkTrial.Storage(ceph(), "on-ceph", "rbd:" + CephServer.POOL, "rbd ls " + CephServer.POOL));
         storages.forEach(
                 each -> start(each.vm(), Map.of("datastore", each.name(), "sizeBytes", StorageServer.VOLUME_BYTES)));
         VolumeWorkTrial.Step[] steps = VolumeWorkTrial.Step.values();
-        Result result = new VolumeWorkTrial(session, storages).run(steps[(trial - 1) % steps.length], hosts);
+        Result result = new VolumeWorkTrial(session, storages).run(steps[turn % steps.length], hosts);
         storages.forEach(each -> awaitWrites(each.vm()));
         deleteUnused();
         return result;

@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -81,7 +80,7 @@ final class VolumeWorkTrial {
         Waiting.until(() -> unfinished().size() == UNFINISHED * storages.size(), 20, 10_000, this::unfinishedText);
         // The manager looks for clones twice a second.
         Waiting.pause(600);
-        advance(step);
+        advance(step, hosts);
         long struck = lab.clock();
         if (hosts) {
             Parallel.run(
@@ -150,10 +149,11 @@ final class VolumeWorkTrial {
         api.post("/volumes/" + storage.vm() + "-disk0/actions/resize", Map.of("sizeBytes", size));
     }
 
-    private void advance(Step step) {
+    private void advance(Step step, boolean hosts) {
         if (step == Step.WORKING) {
             signalAgents("CONT");
-            Waiting.pause(ThreadLocalRandom.current().nextInt(LONGEST_WORK_MILLIS));
+            Waiting.pause(
+                    Seed.current().delayMillis(hosts ? "work-power-cut" : "work-manager-kill", LONGEST_WORK_MILLIS));
         } else if (step == Step.DONE) {
             String file = api.get("/volumes/" + storages.getFirst().name() + "-create")
                     .path("file")

@@ -30,8 +30,9 @@ final class WalkCommand implements Callable<Integer> {
     @Option(names = "--steps", defaultValue = "300", description = "how many (default 300)")
     int steps;
 
-    @Option(names = "--seed", defaultValue = "1", description = "chooses the steps (default 1)")
-    long seed;
+    @Option(names = "--seed", description = "chooses the steps (default: HOLDFAST_SEED, or else from the commit)")
+    @Nullable
+    Long seed;
 
     @Option(names = "--storage", defaultValue = "directory", description = "directory (default), ceph or san")
     String storage = "";
@@ -113,7 +114,7 @@ final class WalkCommand implements Callable<Integer> {
                 });
             }
             long began = System.nanoTime();
-            report = new Walk(site, seed, kinds)
+            report = new Walk(site, seed == null ? Seed.ofThisRun() : seed, kinds)
                     .run(
                             steps,
                             keepGoing,

@@ -61,9 +61,9 @@ public final class GroupKills implements AutoCloseable {
         random = new Random(seed);
     }
 
-    /** {@code KILLS}: prints for each how long the other host's change took, and what became of the dead one's. */
+    /** {@code KILLS SEED}: prints for each how long the other host's change took, and what became of the dead one's. */
     public static void main(String[] arguments) throws IOException {
-        long seed = System.nanoTime();
+        long seed = Long.parseLong(arguments[1]);
         try (GroupKills group = new GroupKills(Path.of("/var/tmp"), seed)) {
             if (group.host(0).lvm.layOut().isPresent()) {
                 throw new IOException("the LUN is not blank");
