@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         subcommands = {
             BenchCommand.Failover.class,
+            SetupsBench.class,
             PausesBench.class,
             PeersBench.class,
             ServiceBench.class,

@@ -151,8 +151,11 @@ public final class Cluster {
     }
 
     static boolean well(ManagerClient client) {
-        return client.hosts().stream()
-                .allMatch(host -> holdsLeases(host) && host.agent().state().equals("connected"));
+        return client.hosts().stream().allMatch(Cluster::well);
+    }
+
+    static boolean well(Api.Host host) {
+        return holdsLeases(host) && host.agent().state().equals("connected");
     }
 
     private long connected() {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A server with a Debian of its own, as an administrator gets it: systemd, ssh, cables in three switches, a BMC, a
@@ -13,6 +14,7 @@ import java.util.Optional;
  */
 final class DebianServer {
 
+    private static final String USER_MODE = "server-user-mode.sh";
     private static final int FIRST_ADDRESS = 10;
     private static final long BOOT_LIMIT_MILLIS = 300_000;
 
@@ -25,6 +27,30 @@ final class DebianServer {
     private Optional<Machine> machine = Optional.empty();
     /** Where root logs in to this server from, since it has had a kernel of its own. */
     private Optional<DebianServer> desk = Optional.empty();
+
+    /** Its hypervisor runs in User-Mode Linux. */
+    private volatile boolean userMode;
+
+    private boolean hung;
+    private final AtomicInteger switchedOff = new AtomicInteger();
+
+    /** Provides what all servers of a lab share. They see that folder of packages as a stick. */
+    static void equipLab(Path packages) {
+        Path root = LabPaths.INSIDE.root();
+        List.of(
+                        "server-init.sh",
+                        "server-vm.sh",
+                        USER_MODE,
+                        "own-cgroup.sh",
+                        "storage-init.sh",
+                        "bmc-init.sh",
+                        "chassis.sh",
+                        "bootable.sh")
+                .forEach(script -> Lab.install(LabPaths.INSIDE, script));
+        Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", "mode=755", "tmpfs", root + "/disks");
+        Shell.run("mount", "--mkdir", "--bind", packages.toString(), root + "/packages");
+        Shell.run("mkdir", "-p", root + "/backup");
+    }
 
     /** @param layers what is on its disk at first: folders as overlayfs takes them, the upper one first */
     DebianServer(int number, String layers, LabPaths paths, Fabric fabric) {
@@ -90,6 +116,92 @@ final class DebianServer {
         awaitBoot();
     }
 
+    /** From now on libvirt and the agent run in a kernel of their own: see {@code server-user-mode.sh}. */
+    void addUserModeKernel() {
+        bring(paths.bin().resolve(USER_MODE));
+        type("bash " + USER_MODE + " install " + number);
+        userMode = true;
+        Waiting.until(
+                () -> answer(onHypervisor("echo up")).contains("up"),
+                2_000,
+                BOOT_LIMIT_MILLIS,
+                () -> "the kernel of " + name() + " does not boot:\n" + answer("journalctl -n 40 -u lab-kernel"));
+    }
+
+    /** As {@link #type}, but where its libvirt runs. */
+    String typeOnHypervisor(String lines) {
+        return type(onHypervisor(lines));
+    }
+
+    private String onHypervisor(String lines) {
+        return userMode
+                ? "ssh -q -p 2222 -o ConnectTimeout=10 -o ServerAliveInterval=10 "
+                        + Programs.quoted(List.of(address(), Programs.quoted(List.of("bash", "-ec", lines))))
+                : lines;
+    }
+
+    /** Does what its BMC asks for: on, off or reset. */
+    String chassis(String operation) {
+        if (!operation.equals("on")) {
+            switchedOff.incrementAndGet();
+            powerCut();
+        }
+        if (!operation.equals("off")) {
+            powerOn();
+        }
+        return operation;
+    }
+
+    /** How often its watchdog or its BMC has taken it down. */
+    int resets() {
+        return watchdog.fired() + switchedOff.get();
+    }
+
+    synchronized boolean poweredOn() {
+        return machine.filter(Machine::alive).isPresent();
+    }
+
+    /** As {@link #powerCut}, and its BMC loses power too. */
+    long powerLoss() {
+        bmc.losePower();
+        return powerCut();
+    }
+
+    /** Ends a power cut, a power loss or a hang. */
+    synchronized void restorePower() {
+        if (hung) {
+            powerCut();
+        }
+        bmc.getPower();
+        powerOn();
+    }
+
+    /** All its processes freeze. Its cables keep their carrier, and its BMC says on. */
+    synchronized void hang() {
+        Machine running = machine.orElseThrow(() -> new LabException(name() + " has no power"));
+        fabric.mute(port(), Network.values());
+        ProcessTable.stopAll(running.pidNamespace());
+        hung = true;
+    }
+
+    /** These switches pass nothing on for it for so long. Its cables keep their carrier. */
+    void silence(long millis, Network... networks) {
+        fabric.mute(port(), networks);
+        Waiting.pause(millis);
+        fabric.unmuteWhatIsThere(port(), networks);
+    }
+
+    /** The folder with libvirt's log and the console log of each VM. */
+    Path consoles() {
+        return paths.root().resolve("disks/" + name() + "/root/var/log/libvirt/qemu");
+    }
+
+    /** Links that folder to where a {@link DiskJournal} looks for it. */
+    void showConsoles() {
+        Shell.run("mkdir", "-p", folder() + "/libvirt/log");
+        Shell.run("ln", "-s", consoles().toString(), folder() + "/libvirt/log/qemu");
+    }
+
     void pull(Network network) {
         fabric.pull(port(), network);
     }
@@ -129,6 +241,7 @@ final class DebianServer {
         });
         // Not before: a last food would arm it again.
         watchdog.disarm();
+        hung = false;
         machine = Optional.empty();
         writePower(false);
         return before;
@@ -153,7 +266,11 @@ final class DebianServer {
 
     /** Copies its journal to the lab's logs. Its disk is gone when the lab ends. */
     void keepJournal() {
-        LabHost.write(paths.log().resolve(name() + "-journal.log"), answer("journalctl --no-pager -o short-precise"));
+        String journal = "journalctl --no-pager -o short-precise";
+        LabHost.write(paths.log().resolve(name() + "-journal.log"), answer(journal));
+        if (userMode) {
+            LabHost.write(paths.log().resolve(name() + "-hypervisor.log"), answer(onHypervisor(journal)));
+        }
     }
 
     /** Puts a file into root's home. */

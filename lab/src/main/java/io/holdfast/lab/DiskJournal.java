@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 final class DiskJournal {
 
-    private static final Pattern ACKNOWLEDGED = Pattern.compile("ACK ([0-9a-f-]{36}) (\\d+)[\\r\\n]");
+    static final Pattern ACKNOWLEDGED = Pattern.compile("ACK ([0-9a-f-]{36}) (\\d+)[\\r\\n]");
 
     private final String vm;
     private final Path volume;

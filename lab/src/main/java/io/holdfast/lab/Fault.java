@@ -135,7 +135,10 @@ public enum Fault {
         }
 
         private static boolean isMachine(String word) {
-            return word.startsWith("host") || word.startsWith("mgmt") || word.equals("arbiter");
+            return word.startsWith("host")
+                    || word.startsWith("server")
+                    || word.startsWith("mgmt")
+                    || word.equals("arbiter");
         }
 
         private static Stream<String> withoutJoinedNetwork(String word) {

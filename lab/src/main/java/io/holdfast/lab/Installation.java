@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -34,7 +31,7 @@ final class Installation {
     private static final Path REPLACE_PAGE = Path.of("docs/guides/replace-server.md");
 
     /** Makes two of the three servers manage. */
-    private static final Path PAIR_PAGE = Path.of("docs/guides/management-pair.md");
+    static final Path PAIR_PAGE = Path.of("docs/guides/management-pair.md");
 
     /** After it nothing of Holdfast is left. */
     private static final Path END_PAGE = Path.of("docs/guides/take-away.md");
@@ -48,21 +45,12 @@ final class Installation {
     /** Where bootable.sh has the second partition begin. */
     static final long JOURNAL_BEGIN = 98_304L * 512;
 
-    private static final int TITLE = 100;
     private static final long LIMIT_MILLIS = 300_000;
     private static final long SETTLED_NANOS = 15_000_000_000L;
     private static final double MILLIS_OF_MINUTE = 60_000;
-    /** A reader types in its place what {@code holdfast setup} has printed. */
-    private static final String CODE = "CODE";
-
     /** Its name, or its address, or that of its BMC. */
     private static final Pattern SECOND_OR_THIRD = Pattern.compile("(server|10\\.77\\.1\\.11?)([23])\\b");
 
-    static final Pattern PRINTED_CODE = Pattern.compile("--code ([0-9a-f]{16}-[0-9a-f]{32})");
-    /** The same for {@code holdfast backup schedule}. */
-    private static final String KEY = "--key KEY";
-
-    private static final Pattern PRINTED_KEY = Pattern.compile("opens the backups is: (\\S+)");
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final String release;
@@ -78,8 +66,7 @@ final class Installation {
     private final InstalledCeph ceph;
     private final InstalledSan san;
     private final Optional<InstalledUpgrade> upgrade;
-    private final AtomicReference<String> code = new AtomicReference<>(CODE);
-    private final AtomicReference<String> key = new AtomicReference<>(KEY);
+    private final Typist typist = new Typist();
 
     /**
      * @param packages folder with the packages of Holdfast
@@ -126,7 +113,7 @@ final class Installation {
             List<ManualPage.Block> blocks = ManualPage.read(page);
             int commands = blocks.stream().mapToInt(ManualPage.Block::commands).sum();
             long began = Clock.bootNanos();
-            blocks.forEach(block -> step(progress, title(block), () -> type(block)));
+            blocks.forEach(block -> step(progress, block.title(), () -> type(block)));
             InstalledPages pages = new InstalledPages(servers.getFirst());
             step(progress, "the console's page", pages::console);
             step(progress, "the virtual machine writes to its disk", () -> awaitWriting(0));
@@ -137,8 +124,7 @@ final class Installation {
             step(progress, "the manager serves its manual", pages::manual);
             DebianServer victim = host();
             // The page says to pull the cord, so the BMC can prove nothing.
-            victim.bmc().losePower();
-            long cut = victim.powerCut();
+            long cut = victim.powerLoss();
             step(progress, victim.name() + " and its BMC lose power: it writes again", () -> awaitWriting(cut));
             victim.bmc().getPower();
             if (update) {
@@ -156,7 +142,7 @@ final class Installation {
                                     && block.text().contains("cluster start")) {
                                 step(progress, "all servers off, two on", () -> InstalledSwitchOff.offAndOn(servers));
                             }
-                            step(progress, title(block), () -> type(block));
+                            step(progress, block.title(), () -> type(block));
                         });
                 after(further, progress);
             }
@@ -182,7 +168,7 @@ final class Installation {
 
     private void upgrade(InstalledUpgrade story, Progress progress) {
         ManualPage.read(page.resolveSibling(PAIR_PAGE.getFileName()))
-                .forEach(block -> step(progress, title(block), () -> type(block)));
+                .forEach(block -> step(progress, block.title(), () -> type(block)));
         step(progress, "a guest on each server", story::startGuests);
         step(progress, "server1# holdfast upgrade", story::upgrade);
         long upgraded = Clock.bootNanos();
@@ -193,20 +179,7 @@ final class Installation {
     }
 
     private String build() {
-        for (String script : List.of(
-                "server-init.sh",
-                "server-vm.sh",
-                "own-cgroup.sh",
-                "storage-init.sh",
-                "bmc-init.sh",
-                "chassis.sh",
-                "bootable.sh")) {
-            Lab.install(paths, script);
-        }
-        Path disks = made("disks");
-        Shell.run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", disks.toString());
-        Shell.run("mount", "--bind", packages.toString(), made("packages").toString());
-        made("backup");
+        DebianServer.equipLab(packages);
         if (then.contains(InstalledCeph.PAGE)) {
             ceph.addDisks();
         }
@@ -230,27 +203,12 @@ final class Installation {
         return "systemd runs on each";
     }
 
-    private Path made(String name) {
-        try {
-            return Files.createDirectories(paths.root().resolve(name));
-        } catch (IOException e) {
-            throw new LabException("the folder " + name + " can't be made: " + e.getMessage(), e);
-        }
-    }
-
     /** What BMCs ask for. */
     private String obey(List<String> words) {
         if (!words.getFirst().equals("chassis")) {
             throw new LabException("this lab follows " + page + " and obeys nobody else");
         }
-        DebianServer server = server(words.get(2).replace("host", "server"));
-        if (!words.get(1).equals("on")) {
-            server.powerCut();
-        }
-        if (!words.get(1).equals("off")) {
-            server.powerOn();
-        }
-        return words.get(1);
+        return server(words.get(2).replace("host", "server")).chassis(words.get(1));
     }
 
     private DebianServer server(String name) {
@@ -259,12 +217,6 @@ final class Installation {
                 .findFirst()
                 .orElseThrow(() ->
                         new LabException(page + " names " + name + ", but there are server1 to server" + SERVERS));
-    }
-
-    private static String title(ManualPage.Block block) {
-        String text = block.text().strip().replaceAll("\\s*\\R", "; ");
-        return String.join(", ", block.machines()) + "# "
-                + (text.length() > TITLE ? text.substring(0, TITLE) + "…" : text);
     }
 
     /** As readers put in their own names: the pages call the dead server server2. */
@@ -333,12 +285,7 @@ final class Installation {
 
     private String type(ManualPage.Block block) {
         block.replaced().ifPresent(name -> replace(server(name)));
-        String text = block.text().replace(CODE, code.get()).replace(KEY, key.get());
-        Parallel.run(block.machines().stream()
-                .<Runnable>map(machine -> () -> type(
-                        new ManualPage.Block(Optional.empty(), block.machines(), block.until(), text), server(machine)))
-                .toList());
-        return block.until().map(wanted -> "until '" + wanted + "'").orElse("done");
+        return typist.type(block, name -> server(name)::type);
     }
 
     private void replace(DebianServer server) {
@@ -353,33 +300,6 @@ final class Installation {
                     """);
         }
         server.replace();
-    }
-
-    private void type(ManualPage.Block block, DebianServer server) {
-        if (block.until().isEmpty()) {
-            String said = server.type(block.text());
-            LabHost.write(paths.log().resolve(server.name() + "-" + Clock.bootNanos() + ".said"), said);
-            Matcher printed = PRINTED_CODE.matcher(said);
-            if (printed.find()) {
-                code.set(printed.group(1));
-            }
-            Matcher shown = PRINTED_KEY.matcher(said);
-            if (shown.find()) {
-                key.set("--key " + shown.group(1));
-            }
-            return;
-        }
-        Pattern wanted = block.until().get();
-        StringBuilder last = new StringBuilder();
-        Waiting.until(
-                () -> {
-                    last.setLength(0);
-                    last.append(server.answer(block.text()));
-                    return wanted.matcher(last).find();
-                },
-                1_000,
-                LIMIT_MILLIS,
-                () -> "'" + wanted + "' is not seen on " + server.name() + ", but:\n" + last);
     }
 
     private String linksOverManagement() {

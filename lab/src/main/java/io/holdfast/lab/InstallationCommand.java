@@ -165,16 +165,23 @@ final class InstallationCommand implements Callable<Integer> {
 
     /** Makes the clean system of a release, unless it is there already. */
     static void makeDebian(Programs programs, String release, List<Path> then) {
+        List<String> more = new ArrayList<>();
+        more.addAll(then.contains(InstalledCeph.PAGE) ? InstalledCeph.PACKAGES : List.of());
+        more.addAll(then.contains(InstalledSan.PAGE) ? InstalledSan.PACKAGES : List.of());
+        makeDebian(programs, release, Installation.base(programs, release, then), more);
+    }
+
+    /** The same in that folder, with these packages beside Holdfast's dependencies. */
+    static void makeDebian(Programs programs, String release, Path base, List<String> more) {
         List<String> command = new ArrayList<>(List.of(
                 "bash",
                 programs.home()
                         .resolve("lab/src/main/resources/io/holdfast/lab/host/debian-base.sh")
                         .toString(),
                 release,
-                Installation.base(programs, release, then).toString()));
+                base.toString()));
         command.addAll(DEPENDENCIES);
-        command.addAll(then.contains(InstalledCeph.PAGE) ? InstalledCeph.PACKAGES : List.of());
-        command.addAll(then.contains(InstalledSan.PAGE) ? InstalledSan.PACKAGES : List.of());
+        command.addAll(more);
         Shell.patiently(command);
     }
 }

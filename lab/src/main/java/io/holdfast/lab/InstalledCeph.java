@@ -1,11 +1,7 @@
 package io.holdfast.lab;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -26,8 +22,7 @@ final class InstalledCeph {
     private final DebianServer fourth;
     private final LabPaths paths = LabPaths.INSIDE;
     private final Path hosts = paths.root().resolve("hosts");
-    /** A loop device that was detached goes away with its last user, which is this process. */
-    private final List<RandomAccessFile> disks = new ArrayList<>();
+    private final LoopDisks disks = new LoopDisks();
 
     /** @param fourth a server that is off, with Ceph's packages installed */
     InstalledCeph(List<DebianServer> servers, DebianServer fourth) {
@@ -37,29 +32,12 @@ final class InstalledCeph {
 
     /** Gives each server a {@code /dev/sdb}, and the first one a {@code /dev/sdc}. Call it before they boot. */
     void addDisks() {
-        try {
-            addDisk(first(), "sdc");
-            addDisk(fourth, "sdb");
-            for (DebianServer server : servers) {
-                addDisk(server, "sdb");
-                Path logs = Files.createDirectories(
-                        paths.host("host" + server.number()).resolve("libvirt/log"));
-                Files.createSymbolicLink(
-                        logs.resolve("qemu"),
-                        paths.root().resolve("disks/" + server.name() + "/root/var/log/libvirt/qemu"));
-            }
-        } catch (IOException e) {
-            throw new LabException("the disks for Ceph can't be made: " + e.getMessage(), e);
+        disks.add(first(), "sdc");
+        disks.add(fourth, "sdb");
+        for (DebianServer server : servers) {
+            disks.add(server, "sdb");
+            server.showConsoles();
         }
-    }
-
-    private void addDisk(DebianServer server, String name) throws IOException {
-        Path file = paths.root().resolve("disks/" + server.name() + "." + name);
-        Shell.run("truncate", "-s", "8G", file.toString());
-        String device = Shell.run("losetup", "-f", "--show", file.toString()).strip();
-        disks.add(new RandomAccessFile(device, "r"));
-        Shell.run("losetup", "-d", device);
-        LabHost.write(Path.of(file + ".device"), device);
     }
 
     String startVm() {
@@ -170,10 +148,15 @@ final class InstalledCeph {
                 Locale.ROOT, "whole and without alarms %.0f s after its return", (Clock.bootNanos() - began) / 1e9);
     }
 
+    /** Of a Ceph with three OSDs, as that server sees it. */
+    static boolean hasAllReplicas(DebianServer server) {
+        return server.answer("ceph osd stat").contains("3 osds: 3 up")
+                && server.answer("ceph pg stat").matches("(?s)(\\d+) pgs: \\1 active\\+clean;.*");
+    }
+
     private void awaitWhole() {
         Waiting.until(
-                () -> first().answer("ceph osd stat").contains("3 osds: 3 up")
-                        && first().answer("ceph pg stat").matches("(?s)(\\d+) pgs: \\1 active\\+clean;.*")
+                () -> hasAllReplicas(first())
                         && !first().type("holdfast alarm list --json").contains("alarm-ceph"),
                 2000,
                 LIMIT_MILLIS,

@@ -52,12 +52,7 @@ final class InstalledSite extends LabSite {
 
     /** Provides what all servers of a lab share. */
     static void equip() {
-        Path root = LabPaths.INSIDE.root();
-        List.of("server-init.sh", "server-vm.sh", "own-cgroup.sh")
-                .forEach(script -> Lab.install(LabPaths.INSIDE, script));
-        Shell.run("mount", "--mkdir", "-t", "tmpfs", "-o", "mode=755", "tmpfs", root + "/disks");
-        Shell.run("mount", "--mkdir", "--bind", Programs.here().home() + "/target/packages", root + "/packages");
-        Shell.run("mkdir", root + "/backup");
+        DebianServer.equipLab(Programs.here().home().resolve("target/packages"));
     }
 
     @Override
@@ -66,7 +61,7 @@ final class InstalledSite extends LabSite {
         servers.forEach(DebianServer::awaitBoot);
         DebianServer first = servers.getFirst();
         DebianServer host = servers.getLast();
-        Matcher code = Installation.PRINTED_CODE.matcher(first.type(INSTALL.formatted("setup")));
+        Matcher code = Typist.PRINTED_CODE.matcher(first.type(INSTALL.formatted("setup")));
         first.type("holdfast cluster set default --lease-profile array --start-timeout-millis 300000");
         host.type("mkdir " + FOLDER);
         if (slow()) {

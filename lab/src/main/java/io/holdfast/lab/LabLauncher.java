@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -138,8 +139,29 @@ public final class LabLauncher {
         @Option(names = "--bare", description = "hosts, storage and networks only: no manager, no agents")
         boolean bare;
 
+        @Option(
+                names = "--setup",
+                paramLabel = "NAME",
+                description = "nfs, ceph or san: three installed Debian 13 servers, as the manual sets them up")
+        @Nullable
+        String setup;
+
+        private int reference(Setup chosen) {
+            if (bare || !size.options(!noBmc).equals(new Size().options(true))) {
+                throw new LabException("--setup builds a fixed cluster; leave out all other options but --keep");
+            }
+            if (inside()) {
+                return SetupControl.up(chosen, Terminal.standard());
+            }
+            ReferenceCluster.prepare(chosen);
+            return Instance.launch(size.keep, false);
+        }
+
         @Override
         public Integer call() {
+            if (setup != null) {
+                return reference(Setup.named(setup));
+            }
             LabOptions options = size.options(!noBmc);
             return inside()
                     ? Session.up(options, bare, Terminal.standard())

@@ -31,6 +31,8 @@ final class ManualPage {
             "(?:^<!-- (server\\d) is a new machine -->\\R)?^```sh ((?:server\\d ?)+)(?:until ([^\\n]+))?\\R(.*?)^```$",
             Pattern.MULTILINE | Pattern.DOTALL);
 
+    private static final int TITLE = 100;
+
     private ManualPage() {}
 
     /**
@@ -42,6 +44,12 @@ final class ManualPage {
      * @param text as printed on the page
      */
     record Block(Optional<String> replaced, List<String> machines, Optional<Pattern> until, String text) {
+
+        /** One line, as at a prompt. */
+        String title() {
+            String line = text.strip().replaceAll("\\s*\\R", "; ");
+            return String.join(", ", machines) + "# " + (line.length() > TITLE ? line.substring(0, TITLE) + "…" : line);
+        }
 
         /** What a reader types for it: each command once on each machine, however many lines it has. */
         int commands() {
@@ -83,6 +91,12 @@ final class ManualPage {
         } catch (IOException e) {
             throw new LabException("the page " + page + " can't be read: " + e.getMessage(), e);
         }
+    }
+
+    /** Only the blocks of one alternative, such as {@code ```sh nfs server1}. {@link #read} leaves them out. */
+    static List<Block> variant(Path page, String name) {
+        return read(
+                page, text -> text.replace("```sh server", "```text server").replace("```sh " + name + " ", "```sh "));
     }
 
     static List<Block> of(String page) {

@@ -22,13 +22,18 @@ final class NfsServer implements AutoCloseable {
 
     /** Begins to boot. */
     NfsServer(Lab lab) {
-        programs = lab.programs();
+        this(lab.programs(), lab.fabric(), "1G");
+    }
+
+    /** @param size of its sparse disk, as {@code mkfs} takes it */
+    NfsServer(Programs programs, Fabric fabric, String size) {
+        this.programs = programs;
         Path folder = programs.mountPoint();
         Shell.run("mount", "-t", "tmpfs", "tmpfs", folder.toString());
         disk = folder.resolve("nfs.img");
         // In clusters of 64 KiB, because the lab looks for the guest's count at such places.
-        Shell.run("mkfs.ext4", "-q", "-O", "bigalloc", "-C", "65536", disk.toString(), "1G");
-        lab.fabric().plugTap(PORT, Network.STORAGE);
+        Shell.run("mkfs.ext4", "-q", "-O", "bigalloc", "-C", "65536", disk.toString(), size);
+        fabric.plugTap(PORT, Network.STORAGE);
         String card = Network.STORAGE.port(PORT) + "," + Network.STORAGE.mac(ADDRESS);
         vm = new SmallVm(programs, List.of("384", card, "if=virtio,format=raw,file=" + disk));
     }

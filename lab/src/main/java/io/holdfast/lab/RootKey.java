@@ -45,9 +45,14 @@ final class RootKey {
 
     /** Writes it into the lab's folder, where root's command line outside of the lab finds it. */
     static void publish(Path folder) {
+        publish(folder, value());
+    }
+
+    /** The same for the key of an installed manager. */
+    static void publish(Path folder, String key) {
         Path file = folder.resolve("root.key");
         Shell.run("install", "-m", "600", "/dev/null", file.toString());
-        LabHost.write(file, value() + "\n");
+        LabHost.write(file, key + "\n");
     }
 
     /** Gives a manager that has never run the lab's secret. @param state its folder */

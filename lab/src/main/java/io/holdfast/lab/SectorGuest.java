@@ -10,6 +10,9 @@ import java.util.Objects;
 
 /** A guest of one boot sector that keeps a {@link DiskJournal} ({@code guest/journal-sector.s}). */
 final class SectorGuest {
+    /** Behind the boot sector and the record with the name. */
+    static final long JOURNAL_BEGIN = 2L * JournalRecord.BYTES;
+
     /** So many records does a guest write before it breaks. */
     private static final int BREAKS_AFTER = 3;
 
@@ -29,7 +32,7 @@ final class SectorGuest {
         try (RandomAccessFile image = new RandomAccessFile(disk.toFile(), "rw")) {
             image.write(assemble(breaks));
             image.write(new JournalRecord(vm, "0".repeat(36), 0, 0, 0, 0).encode());
-            return new DiskJournal(vm, disk, image.getFilePointer());
+            return new DiskJournal(vm, disk, JOURNAL_BEGIN);
         } catch (IOException e) {
             throw new LabException("the guest can't be written to " + disk + ": " + e.getMessage(), e);
         }

@@ -73,7 +73,11 @@ final class Session {
 
     /** The same, with a link that lets a person in once. */
     String signInAddress() {
-        return consoleAddress().replaceAll("/$", "") + lab.client().signInPath();
+        return signInAddress(lab.client().signInPath());
+    }
+
+    private static String signInAddress(String path) {
+        return consoleAddress().replaceAll("/$", "") + path;
     }
 
     /** {@code lab up}. */
@@ -90,13 +94,17 @@ final class Session {
 
     /** Says what can be done now. */
     void invite(Terminal terminal) {
+        invite(terminal, lab.client().signInPath(), "host2");
+    }
+
+    static void invite(Terminal terminal, String signInPath, String host) {
         String server = consoleAddress().equals("https://127.0.0.1:7480/") ? "" : " --server " + consoleAddress();
         terminal.line("");
-        terminal.line("Console   " + signInAddress() + "  (this link signs you in once)");
+        terminal.line("Console   " + signInAddress(signInPath) + "  (this link signs you in once)");
         terminal.line("          The browser warns of the certificate, which is the lab's own. Go on all the same.");
         terminal.line("Look      ./holdfast status" + server + " · ./holdfast vm list" + server
                 + " · ./holdfast failover show latest" + server);
-        terminal.line("Break     ./holdfast lab fault power-cut host2 · ./holdfast lab fault help");
+        terminal.line("Break     ./holdfast lab fault power-cut " + host + " · ./holdfast lab fault help");
         terminal.line("End       Ctrl-C");
     }
 

@@ -42,6 +42,18 @@ final class ManualPageTest {
     }
 
     @Test
+    void theInstallationPageHasOneWayForNfsAndOneForIscsi() {
+        Path page = Path.of("..", Installation.PAGE);
+
+        assertThat(ManualPage.variant(page, "nfs"))
+                .map(ManualPage.Block::text)
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("holdfast datastore add store --nfs"),
+                        second -> assertThat(second).contains("--disk store:"));
+        assertThat(ManualPage.read(page)).noneMatch(block -> block.text().contains("--nfs"));
+    }
+
+    @Test
     void aGuideIsFoundWithOrWithoutItsFolder(@TempDir Path former) throws IOException {
         Path flat = Path.of("docs/ceph.md");
         Files.createDirectory(former.resolve("docs"));
