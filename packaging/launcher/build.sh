@@ -124,7 +124,7 @@ build_stale() {
   for module in "$@"; do rm -rf "$HOLDFAST_HOME/$module/target/lib"; done
   # -am: what a stale module needs goes through the reactor too; unchanged sources are not compiled again.
   watched "building ${modules// /, }" "$TOOLS/log/build.log" maven_detail \
-    maven -T2 -Dmaven.test.skip=true package -am -pl "${modules// /,}" || exit "$EXIT_FAILED"
+    maven -T2 -Dmaven.test.skip=true -Dholdfast.lint.skip package -am -pl "${modules// /,}" || exit "$EXIT_FAILED"
 }
 
 build_console() {
