@@ -44,16 +44,31 @@ touched_modules() {
   ! grep -qE "^(console/|$API_DOCUMENT)" <<<"$1" || echo console
 }
 
-# touched_stories FILES: those that guard one of these files, or whose own test is among them.
+# touched_stories FILES [STORIES]: those that guard one of these files, or whose own test is among them. Where lines "/"
+# divide the files into commits, the stories of an earlier line come first.
 touched_stories() {
-  local name file
-  for name in $(all_stories); do
-    if [ "${STORY_GUARDS[$name]}" != - ] && grep -qFf <(tr , '\n' <<<"${STORY_GUARDS[$name]}") <<<"$1"; then echo "$name"; fi
-  done
-  sed -nE 's|^([a-z]+)/src/test/java/.*/(\w+Test)\.java$|\1/\2|p' <<<"$1" | while IFS= read -r file; do
-    story_of "$file"
-    for name in $(all_stories); do
-      if grep -qF "$file#" <<<"$(story_selectors "$name")"; then echo "$name"; fi
-    done
-  done
+  local name
+  for name in ${2:-$(all_stories)}; do echo "$name ${STORY_GUARDS[$name]} ${STORY_COMMAND[$name]}"; done | awk '
+    NR == FNR {
+      names[++stories] = $1
+      if ($2 != "-") for (i = split($2, parts, ","); i > 0; i--) guards[parts[i]] = guards[parts[i]] " " $1
+      if ($3 ~ /^junit/) for (i = 5; i <= NF; i++) {
+        if (!sub(/#.*/, "", $i)) whole[$4 "/" $i]
+        tests[$4 "/" $i] = tests[$4 "/" $i] " " $1
+      }
+      next
+    }
+    function flush(  i) {
+      for (i = 1; i <= stories; i++) if (index(hit " ", " " names[i] " ") && !said[i]++) print names[i]
+      hit = ""
+    }
+    $0 == "/" { flush(); next }
+    seen[$0]++ { next }
+    { for (guard in guards) if (index($0, guard)) hit = hit guards[guard] }
+    /^[a-z]+\/src\/test\/java\/.*Test\.java$/ {
+      i = split($0, parts, "[/.]")
+      class = parts[1] "/" parts[i - 1]
+      hit = hit tests[class] (class in whole ? "" : tests[parts[1] "/*"])
+    }
+    END { flush() }' - <(echo "$1")
 }

@@ -13,17 +13,31 @@ refuse_installed_modules() {
     "Type: rm -r $INSTALLED_MODULES"
 }
 
-# build_with_tests MODULE...: with Error Prone and NullAway, which check the tests too.
+# build_with_tests MODULE...: in a run with linters, Error Prone and NullAway check programs and tests.
 build_with_tests() {
-  local module modules
+  local module modules options=()
+  linting || options=(-Dholdfast.lint.skip)
   modules=$(module_dependencies "$@")
   for module in $modules; do
     # A class path is the whole folder, so jars of another version must go.
     find "$HOLDFAST_HOME/$module/target/lib" -name 'holdfast-*.jar' ! -name "*-$(product_version).jar" -delete 2>/dev/null || true
+    if linting; then forget_unlinted "$HOLDFAST_HOME/$module/target"; fi
   done
-  maven -T2 -DskipTests verify -pl ".,$(paste -sd, <<<"$modules")" || return
-  for module in $modules; do mark_built "$module" "$(content_digest "$module")"; done
+  maven -T2 -DskipTests "${options[@]}" verify -pl ".,$(paste -sd, <<<"$modules")" || return
+  for module in $modules; do
+    mark_built "$module" "$(content_digest "$module")"
+    if linting; then touch "$HOLDFAST_HOME/$module/target/.linted"; fi
+  done
   link_modules
+}
+
+linting() { [ -n "${HOLDFAST_LINT:-}" ]; }
+
+# forget_unlinted TARGET: Maven would take classes for up to date that Error Prone has never seen.
+forget_unlinted() {
+  local since=()
+  [ ! -e "$1/.linted" ] || since=(-newer "$1/.linted")
+  find "$1/classes" "$1/test-classes" -name '*.class' "${since[@]}" -delete 2>/dev/null || true
 }
 
 # A repository of the modules as they are built, so that Maven can run tests of one without going through all.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The quick run: linters, and every test that no story names. It needs no root.
+# The quick run: every test that no story names, and the linters if they are asked for. It needs no root.
 
 # Twice what the whole run may take on a slow machine.
 QUICK_STAGE_LIMIT=1500
@@ -9,9 +9,10 @@ COMMAND_MODULES='cli provider supervisor'
 
 # build_stage MODULE...: the programs are built while Debian's packages are installed.
 build_stage() {
-  say "Building, with the linters of Java. From a fresh clone that takes a few minutes. Log: $TEST_LOGS/build.log"
+  say "Building. From a fresh clone that takes a few minutes. Log: $TEST_LOGS/build.log"
   begin_row build stage build "$QUICK_STAGE_LIMIT" one_check build_with_tests "$@"
-  require_packages manager console test python
+  require_packages manager console test
+  if linting; then require_packages lint; fi
 }
 
 # quick_run MODULE...: "console" counts as one. Fails if nothing could run, because the build has failed.
@@ -23,16 +24,15 @@ quick_run() {
       *) [[ $module =~ ^(console|manager)$ ]] || computing+=("$module") ;;
     esac
   done
-  [[ " $* " != *' console '* ]] || begin_row console stage console "$QUICK_STAGE_LIMIT" console_tests
+  [[ " $* " != *' console '* ]] || begin_row console console_stages
   end_row build
   stage_passed build || { printf '\nNothing else is run before it builds.\n' && return 1; }
-  [ $# -gt 0 ] || return 0
-  begin_row linters linters
+  if linting; then begin_row linters linters; fi
   begin_row commands quick_stage commands -T1 "${commands[@]}"
   quick_stage core -T1 "${computing[@]}"
   for module in "${!ASIDE[@]}"; do end_row "$module"; done
   # Its managers have real threads and sockets, so they get the machine.
-  [[ " $* " != *' manager '* ]] || { train manager && quick_stage manager -DforkCount=2 manager; }
+  [[ " $* " != *' manager '* ]] || quick_stage manager -DforkCount=2 manager
 }
 
 # quick_stage NAME MAVEN_OPTION MODULE...
@@ -40,7 +40,7 @@ quick_stage() {
   local name=$1 option=$2 module selectors=()
   shift 2
   for module in "$@"; do
-    [ -n "$(story_of "$module/*")" ] || selectors+=("$module/*")
+    grep -qxF "$module/*" <<<"$(story_selectors)" || selectors+=("$module/*")
   done
   [ ${#selectors[@]} -eq 0 ] || CLASS_LIMIT=$QUICK_CLASS_LIMIT stage "$name" "$QUICK_STAGE_LIMIT" junit "$option" "${selectors[@]}"
 }
@@ -62,6 +62,12 @@ check_scripts() {
   mypy --strict --cache-dir "$TOOLS/mypy" packaging/guest
 }
 
+console_stages() {
+  stage console "$QUICK_STAGE_LIMIT" console_tests unit
+  if linting; then stage console-lint "$QUICK_STAGE_LIMIT" console_tests lint; fi
+}
+
+# console_tests PART
 console_tests() {
   local counts
   if [ ! -x "$HOLDFAST_HOME/console/test.sh" ]; then
@@ -69,7 +75,7 @@ console_tests() {
     failed=1
     return
   fi
-  { "$HOLDFAST_HOME/console/build.sh" && "$HOLDFAST_HOME/console/test.sh"; } 2>&1 | tee "$STAGE_LOG"
+  "$HOLDFAST_HOME/console/test.sh" "$1" 2>&1 | tee "$STAGE_LOG"
   local code=${PIPESTATUS[0]}
   counts=$(grep -aE '^[0-9]+ passed, [0-9]+ failed' "$STAGE_LOG" | tail -n 1)
   # shellcheck disable=SC2001,SC2034 # a pattern with groups; the stage reads the counts

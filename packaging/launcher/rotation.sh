@@ -1,109 +1,115 @@
 # shellcheck shell=bash
-# What CI runs after the quick run: the stories of each run, and then those that have waited longest.
+# Which stories of the rotation are due: those that a change has touched, and then those that have waited longest.
 
-# CI begins no story that would end later, and ends whatever still runs at the second limit.
-CI_PLANNED_SECONDS=$((70 * 60))
-# shellcheck disable=SC2034 # test.sh sets the limit
-CI_LAST_SECOND=$((84 * 60))
-# The limit of the quick run, with which the plan counts.
-QUICK_SECONDS=$((12 * 60))
-# The rotation on this machine: a story a line, and first the one that has waited longest.
-QUEUE=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/holdfast/rotation
+# What the last run of CI on this machine has left.
+ROTATION_FILE=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/holdfast/rotation
+# The commit that was tested last.
+BASE=''
+# The whole rotation, and first the story that has waited longest.
+QUEUE=''
+# Stories that have not passed since a change touched them, the latest change first; and those that have failed.
+TOUCHED='' FAILED=''
+# It had waited longest, and the last run had no room for it.
+OVERDUE=''
+# What this run takes.
+TURN=''
 
 seconds_of() {
   local name sum=0
-  for name in "$@"; do sum=$((sum + STORY_SECONDS[$name])); done
+  for name in $1; do sum=$((sum + STORY_SECONDS[$name])); done
   echo "$sum"
 }
 
-# turns NAME...: these stories as the runs of CI take them, a line each. A run takes each story that still fits.
-turns() {
-  local name room used turn later
-  # shellcheck disable=SC2086 # one word per story is meant
-  room=$((CI_PLANNED_SECONDS - QUICK_SECONDS - $(seconds_of ${SECTION[each]})))
-  while [ $# -gt 0 ]; do
-    used=0 turn=() later=()
-    for name in "$@"; do
-      if [ "$used" -gt 0 ] && [ $((used + STORY_SECONDS[$name])) -gt "$room" ]; then
-        later+=("$name")
-      else
-        turn+=("$name") used=$((used + STORY_SECONDS[$name]))
-      fi
-    done
-    echo "${turn[*]}"
-    set -- "${later[@]}"
+# except WORDS UNWANTED: the other words, once each.
+except() {
+  local word found=''
+  for word in $1; do [[ " $2 $found " = *" $word "* ]] || found+="${found:+ }$word"; done
+  echo "$found"
+}
+
+# Sets all of the above for the work tree.
+find_turn() {
+  BASE='' QUEUE='' TOUCHED='' FAILED='' OVERDUE=''
+  load_rotation || replay_landings
+  note_changes "$(changed_files HEAD 2>/dev/null || true; committed_files "$BASE" HEAD)"
+  choose_turn
+}
+
+load_rotation() {
+  local key value
+  grep -qs '^QUEUE ' "$ROTATION_FILE" || return
+  while read -r key value; do
+    case $key in BASE | QUEUE | TOUCHED | FAILED | OVERDUE) printf -v "$key" %s "$value" ;; esac
+  done <"$ROTATION_FILE"
+  # The commit may have been rewritten since.
+  BASE=$(git -C "$HOLDFAST_HOME" merge-base "$BASE" HEAD 2>/dev/null || landings | tail -n 1)
+}
+
+save_rotation() {
+  local key
+  BASE=$(git -C "$HOLDFAST_HOME" rev-parse HEAD 2>/dev/null || true)
+  mkdir -p "${ROTATION_FILE%/*}"
+  for key in BASE QUEUE TOUCHED FAILED OVERDUE; do echo "$key ${!key}"; done >"$ROTATION_FILE.new"
+  mv "$ROTATION_FILE.new" "$ROTATION_FILE"
+}
+
+# A new machine works out what each earlier landing has planned, by the list of that day. It has landed, so that passed.
+replay_landings() {
+  local commit list
+  for commit in $(landings); do
+    if list=$(git -C "$HOLDFAST_HOME" show "$commit:.ci/stories.txt" 2>/dev/null) && (parse_stories <<<"$list" 2>/dev/null); then
+      parse_stories <<<"$list"
+      note_changes "$(committed_files "$BASE" "$commit")"
+      choose_turn
+      note_results "$TURN" ''
+    fi
+    BASE=$commit
   done
+  read_stories
 }
 
-# CI takes an hour. So a pause of an hour between two commits marks a landing.
-landings() {
-  git -C "$HOLDFAST_HOME" log --first-parent --format=%ct 2>/dev/null |
-    awk 'NR > 1 && later - $1 >= 3600 { count++ } { later = $1 } END { print count + 0 }' || true
+# note_changes FILES: a new story has waited longest, and a removed one is forgotten.
+note_changes() {
+  QUEUE=$(in_order "$(except "${SECTION[rotation]}" "$QUEUE") $QUEUE" "${SECTION[rotation]}")
+  FAILED=$(in_order "$FAILED" "$QUEUE") OVERDUE=$(in_order "$OVERDUE" "$QUEUE")
+  TOUCHED=$(in_order "$(except "$(touched_stories "$1" "$QUEUE") $TOUCHED" '')" "$QUEUE")
 }
 
-# The whole rotation, beginning with the story that is due. A new story comes first. A machine without a queue takes its
-# turn from the history, so the rotation goes round on new machines too.
-rotation() {
-  local all first queued
-  if [ -s "$QUEUE" ]; then
-    queued=$(in_order "$(cat "$QUEUE")" "${SECTION[rotation]}")
-    { xargs -n 1 <<<"${SECTION[rotation]}" | grep -vxFf "$QUEUE" || true; echo "$queued"; } | xargs
-  else
-    # shellcheck disable=SC2086
-    mapfile -t all < <(turns ${SECTION[rotation]})
-    first=$(($(landings) % ${#all[@]}))
-    echo "${all[@]:first}" "${all[@]:0:first}"
-  fi
+# note_results PASSED FAILED
+note_results() {
+  OVERDUE=$(except "${OVERDUE:-${QUEUE%% *}}" "$1 $2")
+  FAILED=$(except "$FAILED $2" "$1") TOUCHED=$(except "$TOUCHED" "$1")
+  QUEUE=$(except "$(except "$QUEUE" "$1") $1" '')
 }
 
-# How slow this machine has been so far, in per cent of the list's seconds; 100 at least.
-pace() {
-  local name seconds listed=0 taken=0
-  while read -r name _ _ _ seconds _; do
-    if [ -n "${STORY_SECONDS[$name]:-}" ]; then listed=$((listed + STORY_SECONDS[$name])) taken=$((taken + seconds)); fi
-  done <"$RESULTS"
-  echo $((taken > listed && listed > 0 ? 100 * taken / listed : 100))
+# Most landings touch more than fits. So the touched stories leave a third of the time to those that have waited longest.
+choose_turn() {
+  local room used=0
+  room=$(rotation_seconds) TURN=''
+  take "$room" "$FAILED $OVERDUE ${TOUCHED%% *}"
+  take $((room * 2 / 3 + $(seconds_of "$OVERDUE"))) "$TOUCHED"
+  take "$room" "$QUEUE"
+  TURN=$(in_order "$(by_urgency)" "$TURN")
 }
 
-# in_time NAME
-in_time() { [ $(($(run_seconds) + STORY_SECONDS[$1] * $(pace) / 100)) -le "$CI_PLANNED_SECONDS" ]; }
-
-# Sets CI_NOTE, for the summary. A story that has failed comes first again, so nothing lands by waiting for another turn.
-run_due_stories() {
-  local name left_out='' red=() waiting=() green=()
-  for name in ${SECTION[each]}; do
-    if in_time "$name"; then run_story "$name"; else left_out+=" $name"; fi
-  done
-  for name in $(rotation); do
-    if in_time "$name"; then
-      run_story "$name"
-      if stage_passed "$name"; then green+=("$name"); else red+=("$name"); fi
-    else
-      waiting+=("$name")
-      # It is too long for a whole turn of this machine.
-      [ $((${#red[@]} + ${#green[@]})) -gt 0 ] || left_out+=" $name"
+# take SECONDS NAMES: each story that still fits. The first of a turn always does, so none is too long to run.
+take() {
+  local name limit=$(($1 < room ? $1 : room))
+  for name in $(except "$2" "$TURN"); do
+    if [ "$used" -eq 0 ] || [ $((used + STORY_SECONDS[$name])) -le "$limit" ]; then
+      TURN+=" $name" used=$((used + STORY_SECONDS[$name]))
     fi
   done
-  mkdir -p "$(dirname "$QUEUE")" && printf '%s\n' "${red[@]}" "${waiting[@]}" "${green[@]}" >"$QUEUE"
-  # shellcheck disable=SC2034 # test.sh prints it
-  CI_NOTE="${left_out:+WARNING: no time was left for$left_out. Run these by name. }The rotation goes on with $(head -n 1 "$QUEUE")."
 }
 
-print_plan() {
-  local name all index ends=$QUICK_SECONDS
-  printf '%-22s %7s %7s  %s\n' STORY MINUTES 'ENDS AT' COMMAND
-  printf '%-22s %7s %7s  %s\n' '(the quick run)' $((QUICK_SECONDS / 60)) $((ends / 60)) './holdfast test'
-  # shellcheck disable=SC2046
-  mapfile -t all < <(turns $(rotation))
-  for name in ${SECTION[each]} '' ${all[0]}; do
-    if [ -z "$name" ]; then echo 'In rotation:' && continue; fi
-    ends=$((ends + STORY_SECONDS[$name]))
-    printf '%-22s %7s %7s  %.70s\n' "$name" $(((STORY_SECONDS[$name] + 59) / 60)) $(((ends + 59) / 60)) "${STORY_COMMAND[$name]}"
-  done
-  echo
-  for index in "${!all[@]}"; do
-    [ "$index" -eq 0 ] || echo "Landing $((index + 1)): ${all[index]}"
-  done
-  echo "Only with --all: ${SECTION[all]% }"
-  echo "CI begins no story that would end after minute $((CI_PLANNED_SECONDS / 60)). A fast machine gets further."
+by_urgency() { except "$FAILED $TOUCHED $OVERDUE $QUEUE" ''; }
+
+# why_due NAME
+why_due() {
+  case " $FAILED / $TOUCHED / $QUEUE " in
+    *" $1 "*/*/*) echo failed ;;
+    *" $1 "*/*) echo touched ;;
+    *" $1 "*) echo waited ;;
+    *) echo always ;;
+  esac
 }

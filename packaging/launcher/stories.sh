@@ -4,12 +4,17 @@
 STORY_LIST=$HOLDFAST_HOME/.ci/stories.txt
 # Its "java" starts the real one inside a lab's own namespaces.
 LAB_JVM=$HOLDFAST_HOME/lab/src/test/lab-jvm/bin/java
+# Its "java" starts the real one with the programs and libraries of Debian 13.
+HOST_JVM=$HOLDFAST_HOME/agent/src/test/host-jvm/bin/java
 # Each section's names, in the order of the list.
-declare -A SECTION=([each]='' [rotation]='' [all]='')
+declare -A SECTION=()
 declare -A STORY_SECONDS=() STORY_GUARDS=() STORY_COMMAND=()
 
-read_stories() {
+read_stories() { parse_stories <"$STORY_LIST"; }
+
+parse_stories() {
   local name seconds guards command section=''
+  SECTION=([each]='' [rotation]='' [all]='') STORY_SECONDS=() STORY_GUARDS=() STORY_COMMAND=()
   # shellcheck disable=SC2162 # a backslash continues a line
   while read name seconds guards command; do
     case $name in
@@ -22,18 +27,18 @@ read_stories() {
     fi
     SECTION[$section]+="$name "
     # shellcheck disable=SC2034 # changed.sh reads the guards
-    STORY_SECONDS[$name]=$seconds STORY_GUARDS[$name]=$guards STORY_COMMAND[$name]=$(tr -s ' ' <<<"$command")
-  done <"$STORY_LIST"
+    STORY_SECONDS[$name]=$seconds STORY_GUARDS[$name]=$guards STORY_COMMAND[$name]=$command
+  done < <(tr -s ' ' | sed 's/^ //')
 }
 
 all_stories() { echo "${SECTION[each]}${SECTION[rotation]}${SECTION[all]}"; }
 
 # story_selectors [NAME]: the JUnit tests of this story, or of all, one selector a line.
 story_selectors() {
-  local name kind module classes
+  local name words
   for name in ${1:-$(all_stories)}; do
-    read -r kind module classes <<<"${STORY_COMMAND[$name]}"
-    case $kind in junit | junit-in-lab) tr ' ' '\n' <<<"$classes" | sed "s|^|$module/|" ;; esac
+    read -ra words <<<"${STORY_COMMAND[$name]}"
+    [[ ${words[0]} != junit* ]] || printf "${words[1]}/%s\n" "${words[@]:2}"
   done
 }
 
@@ -50,15 +55,29 @@ story_of() {
   done
 }
 
+# Stories draw their steps and the instants of their faults from it. The lab's class Seed does the same without this command.
+choose_seed() {
+  local hash
+  hash=$(git -C "$HOLDFAST_HOME" rev-parse -q --verify HEAD 2>/dev/null) || hash=0
+  export HOLDFAST_SEED=${HOLDFAST_SEED:-$((16#${hash:0:7}))}
+  [[ $HOLDFAST_SEED =~ ^[0-9]{1,18}$ ]] || fail "$EXIT_USAGE" "HOLDFAST_SEED=$HOLDFAST_SEED: a seed is a number of up to 18 digits." \
+    "Give the one that a run has printed, or unset it."
+}
+
+seed_note() { echo "To repeat a story with the seed of this run: HOLDFAST_SEED=$HOLDFAST_SEED ./holdfast test NAME"; }
+
 # All that stories need and that only computes. It is done before the first of them, so that each has the machine to itself.
 prepare_stories() {
   require_packages agent manager management lab installation console test stories ansible outlets service peers encryption
+  aside hosts make_host_system
   build_console
-  aside agent train agent
+  train agent
   train manager
   train cli
-  await_aside agent
+  await_aside hosts
 }
+
+make_host_system() { bash "$HOLDFAST_HOME/lab/src/main/resources/io/holdfast/lab/host/host-system.sh" "$TOOLS/lab/debian" >/dev/null; }
 
 # Debian has no OpenTofu. Without it only the tests that need it fail.
 find_opentofu() {
@@ -90,6 +109,8 @@ play_story() {
   case ${words[0]} in
     junit) junit "${selectors[@]}" ;;
     junit-in-lab) junit "-Djvm=$LAB_JVM" "${selectors[@]}" ;;
+    junit-on-host) HOLDFAST_TEST_JAVA_HOME=$JAVA_HOME junit "-Djvm=$HOST_JVM" "${selectors[@]}" ;;
+    console) console_tests "${words[1]}" ;;
     *) cd "$HOLDFAST_HOME" && shown_check ./holdfast "${words[@]}" ;;
   esac
 }

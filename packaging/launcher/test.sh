@@ -11,17 +11,22 @@
 . "$LAUNCHER/stories.sh"
 # shellcheck source=packaging/launcher/rotation.sh
 . "$LAUNCHER/rotation.sh"
+# shellcheck source=packaging/launcher/landings.sh
+. "$LAUNCHER/landings.sh"
+# shellcheck source=packaging/launcher/ci.sh
+. "$LAUNCHER/ci.sh"
 # shellcheck source=packaging/launcher/changed.sh
 . "$LAUNCHER/changed.sh"
 
 test_usage() {
   cat <<'HELP'
-./holdfast test                     the quick run: linters, core, manager with played hosts, command line, console, seeds
+./holdfast test                     the quick run: core, manager with played hosts, command line, console, seeds
 ./holdfast test NAME...             a story, a module, a class, or Class#method; MODULE/Class where two have one name
 ./holdfast test --changed [COMMIT]  the modules and stories that your change touches
 ./holdfast test --all               the quick run and every story; takes hours
 ./holdfast test --plan              shows what CI will run; with other options, what they would run
 ./holdfast test --ci                goes on after the quick run as CI does: real parts, then stories in rotation
+  --lint          adds linters and type checks, as --changed, --all and HOLDFAST_LINT=1 do
   --only MODULE   this module's tests and those of the modules it needs; "console" for the web console
   --fast          leaves out the stories that need a lab
 Stories need root; .ci/stories.txt lists them. The quick run needs root only to install missing packages.
@@ -45,6 +50,7 @@ command_test() {
         choose_size changed
         [ $# -lt 2 ] || [[ $2 = -* ]] || { base=$2 && shift; }
         ;;
+      --lint) HOLDFAST_LINT=1 ;;
       --plan) plan=1 ;;
       --fast) fast=1 ;;
       --help | -h) test_usage && return 0 ;;
@@ -55,7 +61,10 @@ command_test() {
   done
   [ -z "$only" ] || [[ $size =~ ^(quick|all)$ ]] ||
     fail "$EXIT_USAGE" "--only goes with --all or alone." "To run one module, type: ./holdfast test $only"
+  # shellcheck disable=SC2034 # junit.sh reads it
+  case $size in all | changed) HOLDFAST_LINT=1 ;; esac
   read_stories
+  choose_seed
   case $size in
     quick | all) choose_modules ;;
     changed) choose_changed ;;
@@ -82,8 +91,8 @@ is_module() { [[ " $ALL_MODULES console " = *" ${1:-?} "* ]]; }
 
 # in_order ALL CHOSEN: the chosen words, once each.
 in_order() {
-  local word found=()
-  for word in $1; do [[ " ${2//$'\n'/ } " != *" $word "* ]] || found+=("$word"); done
+  local word found=() chosen=" ${2//$'\n'/ } "
+  for word in $1; do [[ $chosen != *" $word "* ]] || found+=("$word"); done
   echo "${found[*]}"
 }
 
@@ -108,7 +117,7 @@ stories_of_modules() {
   local name kind module
   for name in $2; do
     read -r kind module _ <<<"${STORY_COMMAND[$name]}"
-    case $kind in junit*) ;; *) module=lab ;; esac
+    case $kind in junit*) ;; console) module=console ;; *) module=lab ;; esac
     [[ " $1 " != *" $module "* ]] || echo "$name"
   done
 }
@@ -150,7 +159,7 @@ run_tests() {
   require_maven
   if [ "$size" = ci ]; then
     run_real_parts
-    print_summary "$CI_NOTE"
+    print_summary "$CI_NOTE" "$(seed_note)"
     return
   fi
   begin_run
@@ -165,6 +174,8 @@ run_tests() {
     for name in $stories; do run_story "$name"; done
   fi
   [ "$size$only" != quick ] || note=('Tests on real parts were not run. ./holdfast test --plan shows those of CI.')
+  linting || note+=('Linters and type checks were not run. --lint adds them.')
+  [ -z "$real" ] || note+=("$(seed_note)")
   print_summary "${note[@]}"
 }
 

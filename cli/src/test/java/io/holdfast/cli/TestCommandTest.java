@@ -6,37 +6,56 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ./holdfast test} chooses, limits and counts its stages. Small stories of shell stand for the real ones. */
 class TestCommandTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /** The plan has 58 minutes after the quick run. */
     private static final String STORIES = """
             [each]
             always  1680  core/src  lab always
             [rotation]
-            one     1000  -  lab one
-            two      700  -  lab two
-            three    500  -  lab three
-            four    1500  -  lab four
+            one      600  a.txt  lab one
+            two      600  b.txt  lab two
+            three    600  c.txt  lab three
+            four     600  d.txt  lab four
+            five     600  e.txt  lab five
+            long    1500  f.txt  lab long
             """;
 
-    /** Stories take their seconds on a clock of the test. */
+    /**
+     * A repository whose first landing has had one, two and three. The rotation has 1,800 s, on a clock of the test.
+     * {@code change} commits files, and {@code ci} prints what it has taken of the rotation.
+     */
     private static final String PLAYED = """
+            QUICK_SECONDS=720 PREPARATION_SECONDS=0 PLANNED_PACE=100 LANDING_COMMITS=1 now=1600000000
+            HOLDFAST_HOME=$TOOLS/clone STORY_LIST=$TOOLS/clone/.ci/stories.txt
             run_seconds() { awk -v sum=720 '{ sum += $5 } END { print sum }' "$RESULTS"; }
             run_story() {
               local bad=0; [ "$1" != "${FAILS:-}" ] || bad=1
               echo "$1 $((1 - bad)) $bad 0 $((STORY_SECONDS[$1] * ${SLOW:-100} / 100)) 0" >>"$RESULTS"
             }
-            landings() { echo "${LANDINGS:-0}"; }
-            ci() { : >"$RESULTS"; run_due_stories; cut -d' ' -f1 "$RESULTS" | xargs; }
+            change() {
+              for file; do echo more >>"$file.txt"; done
+              git add -A; now=$((now + 60))
+              GIT_COMMITTER_DATE="$now +0000" git -c user.name=t -c user.email=t@localhost -c commit.gpgsign=false \
+                commit -q --allow-empty -m "change $*" -m "${BODY:-}"
+            }
+            pause() { now=$((now + 3600)); }
+            ci() {
+              : >"$RESULTS"; read_stories; run_due_stories; pause
+              [ "${MACHINE:-}" != new ] || rm "$ROTATION_FILE"
+              tail -n +2 "$RESULTS" | cut -d' ' -f1 | xargs
+            }
+            mkdir -p "$HOLDFAST_HOME/.ci"; cd "$HOLDFAST_HOME"; git init -q; cp ../stories.txt .ci
+            change; ci >/dev/null
             """;
 
     @TempDir
@@ -49,55 +68,141 @@ class TestCommandTest {
         Files.writeString(folder.resolve("stories.txt"), STORIES);
     }
 
-    @Test
-    void aRunTakesTheStoriesThatHaveWaitedLongestAndStillFit() throws Exception {
-        assertThat(launcher(PLAYED + "ci; ci; ci; ci").said().lines())
-                .containsExactly("always one two", "always three one", "always four", "always two three");
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "new"})
+    void aRunTakesTheStoriesThatHaveWaitedLongestAndStillFit(String machine) throws Exception {
+        assertThat(played(machine, "for _ in 1 2 3; do change; ci; done"))
+                .containsExactly("four five one", "long", "two three four");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "new"})
+    void whatAnyCommitOfTheLandingTouchesComesFirst(String machine) throws Exception {
+        assertThat(played(machine, "change b; change c; change; ci")).containsExactly("three two four");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "new"})
+    void aTouchedStoryThatDidNotFitIsNotForgotten(String machine) throws Exception {
+        assertThat(played(machine, "change a b c; ci; change; ci")).containsExactly("one two four", "three five one");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "new"})
+    void storiesThatEachLandingTouchesStarveNoOther(String machine) throws Exception {
+        assertThat(played(machine, "for _ in 1 2 3 4; do change a b c; ci; done"))
+                .containsExactly("one two four", "three one five", "two three four", "long");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "new"})
+    void aNewStoryHasWaitedLongestAndARemovedOneIsForgotten(String machine) throws Exception {
+        assertThat(played(machine, "sed -i /^four/d .ci/*; echo 'six 600 - lab six' >>.ci/*; change; ci"))
+                .containsExactly("six five one");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"same", "new"})
+    void thePlanShowsWhatCiTakesAndWhy(String machine) throws Exception {
+        assertThat(played(machine, "change c; choose_seed; print_plan | awk '$5 ~ /^lab$/ { print $1, $4 }'; ci"))
+                .containsExactly("always always", "three touched", "four waited", "five waited", "three four five");
     }
 
     @Test
-    void aNewStoryComesFirstAndARemovedOneIsForgotten() throws Exception {
-        assertThat(launcher(PLAYED + "mkdir -p \"${QUEUE%/*}\"; printf '%s\\n' gone four one two >\"$QUEUE\"; ci")
-                        .said())
-                .isEqualTo("always three one");
+    void aPauseOfTheAuthorDoesNotHideTheCommitsBeforeIt() throws Exception {
+        assertThat(played("new", "LANDING_COMMITS=3; change c; pause; change; change; ci"))
+                .containsExactly("three four five");
     }
 
     @Test
-    void aSlowMachineBeginsNoStoryThatWouldEndTooLate() throws Exception {
-        assertThat(launcher(PLAYED + "SLOW=120; ci; ci").said().lines())
-                .containsExactly("always one", "always two three");
+    void aTrailerNamesTheBaseExactly() throws Exception {
+        assertThat(played(
+                        "new",
+                        "last=$(git rev-parse --short HEAD); change c; pause; BODY=CI-Base:$last change; change; ci"))
+                .containsExactly("three four five");
     }
 
     @Test
-    void aStoryThatIsTooLongForAWholeTurnIsNamedAndStopsNoOther() throws Exception {
-        Result result = launcher(PLAYED + "SLOW=120 LANDINGS=2; ci; echo $CI_NOTE");
+    void aMachineThatHasRunCiNeedsNoEstimate() throws Exception {
+        assertThat(played("same", "change c; pause; change; ci")).containsExactly("three four five");
+    }
 
-        assertThat(result.said().lines())
-                .containsExactly(
-                        "always one",
-                        "WARNING: no time was left for four. Run these by name. The rotation goes on with four.");
+    @Test
+    void theQueueOfAFormerReleaseIsReplaced() throws Exception {
+        assertThat(played("same", "echo long >\"$ROTATION_FILE\"; change c; ci"))
+                .containsExactly("three four five");
     }
 
     @Test
     void aStoryThatHasFailedIsTheFirstOfTheNextRun() throws Exception {
-        assertThat(launcher(PLAYED + "FAILS=two ci; ci").said().lines())
-                .containsExactly("always one two", "always two three");
+        assertThat(played("same", "FAILS=five ci; change c; ci")).containsExactly("four five one", "five three two");
     }
 
     @Test
-    void newMachinesTakeTurnsByTheLandingsInTheHistory() throws Exception {
-        assertThat(launcher(PLAYED + "for LANDINGS in 3 4 5; do ci; rm \"$QUEUE\"; done")
+    void aMachineFarBehindThePlanNamesWhatItLeavesOut() throws Exception {
+        assertThat(played("same", "change b c; SLOW=150 ci; echo $CI_NOTE"))
+                .containsExactly(
+                        "two",
+                        "WARNING: no time was left for three four. Run these by name. Touched, and still due: three.");
+    }
+
+    @Test
+    void onlyAMachineFarAheadOfThePlanGoesOn() throws Exception {
+        assertThat(played("new", "change; SLOW=80 ci; SLOW=70 ci"))
+                .containsExactly("four five one", "four five one two three");
+    }
+
+    @Test
+    void theSeedFollowsFromTheCommitUnlessItIsGiven() throws Exception {
+        List<String> seeds = played("same", """
+                seed() (choose_seed; printenv HOLDFAST_SEED)
+                seed; seed; change; seed; HOLDFAST_SEED=7 seed; HOLDFAST_SEED=x seed
+                """);
+
+        assertThat(seeds.getFirst()).isEqualTo(seeds.get(1)).isNotEqualTo(seeds.get(2));
+        assertThat(seeds.get(3)).isEqualTo("7");
+        assertThat(seeds.get(4)).contains("HOLDFAST_SEED=x: a seed is a number");
+    }
+
+    @Test
+    void ciRunsTheLintersThatTheQuickRunLeavesOut() throws Exception {
+        String run = """
+                HOLDFAST_HOME=$TOOLS
+                module_dependencies() { :; }; link_modules() { :; }; stage_passed() { :; }
+                maven() { echo "$*"; }; stage() { echo "stage $1"; }
+                begin_row build build_with_tests; quick_run console
+                """;
+        List<String> linters = List.of("stage formatting", "stage scripts", "stage console-lint");
+
+        assertThat(launcher(run).said()).contains("lint.skip", "stage console").doesNotContain(linters);
+        assertThat(launcher("eval \"$(grep ^export \"$0/.ci/run\")\"\n" + run).said())
+                .contains(linters)
+                .doesNotContain("lint.skip");
+    }
+
+    @Test
+    void classesThatErrorProneHasNotSeenAreCompiledAgain() throws Exception {
+        assertThat(launcher("""
+                cd "$TOOLS"; mkdir classes; touch -d yesterday classes/Seen.class; touch -d '1 hour ago' .linted
+                touch classes/Unseen.class; forget_unlinted .; ls classes
+                rm .linted; forget_unlinted .; ls classes
+                """).said()).isEqualTo("Seen.class");
+    }
+
+    @Test
+    void aChangedTestTouchesEachStoryThatRunsIt() throws Exception {
+        Files.writeString(folder.resolve("stories.txt"), """
+                [rotation]
+                rest   9  -  junit agent *
+                whole  9  -  junit-on-host agent ATest
+                twin   9  -  junit agent ATest
+                part   9  -  junit agent BTest#long*
+                """);
+
+        assertThat(launcher("for it in A B; do touched_stories agent/src/test/java/io/${it}Test.java | xargs; done")
                         .said()
                         .lines())
-                .containsExactly("always one two", "always three one", "always four");
-        assertThat(launcher("""
-                                HOLDFAST_HOME=$TOOLS; git init -q "$TOOLS"
-                                for time in 08:00 08:30 10:00 10:59 13:00; do
-                                  GIT_COMMITTER_DATE="2020-01-02T$time:00Z" git -C "$TOOLS" -c user.name=t \
-                                    -c user.email=t@localhost -c commit.gpgsign=false commit -q --allow-empty -m next
-                                done
-                                landings
-                                """).said()).isEqualTo("2");
+                .containsExactly("whole twin", "rest part");
     }
 
     @Test
@@ -209,26 +314,52 @@ class TestCommandTest {
     }
 
     @Test
-    void eachRunOfCiHasThePolicyTableTheButtonsAnUpgradeAndKvm() throws Exception {
-        String plan = holdfast("--plan").said();
-
-        assertThat(plan.substring(0, plan.indexOf("In rotation:")))
-                .contains("lab run policy-table\n", "ButtonsTest", "\nupgrade ", "lab run kvm");
+    void eachRunOfCiHasOnlyTheMainPromiseAndTheAgentOnDebian13() throws Exception {
+        assertThat(withTheRealList("echo ${SECTION[each]}; echo \"${STORY_COMMAND[agent]}\""))
+                .isEqualTo("policy-table hosts agent pair\njunit-on-host agent *");
     }
 
     @Test
-    void everyStoryComesRoundWithinElevenLandings() throws Exception {
-        Files.copy(ROOT.resolve(".ci/stories.txt"), folder.resolve("stories.txt"), StandardCopyOption.REPLACE_EXISTING);
+    void theRotationHasTwentyMinutesOnSlowCoresAndEachStoryFitsIntoThem() throws Exception {
+        int room = Integer.parseInt(withTheRealList("rotation_seconds"));
 
-        Result result = launcher("""
-                set -- ${SECTION[rotation]}
-                for _ in "$@"; do turns "$@" | wc -l; set -- "${@:2}" "$1"; done
+        assertThat(room).isGreaterThanOrEqualTo(20 * 60);
+        assertThat(withTheRealList("printf '%s\\n' ${STORY_SECONDS[@]}").lines().map(Integer::valueOf))
+                .allMatch(seconds -> seconds <= room);
+    }
+
+    @Test
+    void theWholeRotationFitsIntoTwentyFourTurnsOnSlowCores() throws Exception {
+        String turns = withTheRealList("""
+                note_changes ''; left=$QUEUE
+                for ((turns = 0; ${#left} > 0 && turns < 99; turns++)); do
+                  choose_turn; note_results "$TURN" ''; left=$(except "$left" "$TURN")
+                done
+                echo $turns
                 """);
 
-        assertThat(result.said().lines().map(Integer::valueOf))
-                .as("landings for the whole rotation, from each of its stories; make stories faster")
-                .isNotEmpty()
-                .allMatch(landings -> landings <= 11);
+        assertThat(Integer.parseInt(turns)).as("make stories faster").isLessThanOrEqualTo(24);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manager/vms", "manager/snapshots", "agent/volume", "core/decision/request"})
+    void aChangeOfEverydayWorkTouchesTheWalk(String part) throws Exception {
+        assertThat(withTheRealList("touched_stories src/main/java/io/holdfast/" + part + "/A.java")
+                        .lines())
+                .contains("walk");
+    }
+
+    private String withTheRealList(String script) throws Exception {
+        return launcher("STORY_LIST=$0/.ci/stories.txt; read_stories\n" + script)
+                .said();
+    }
+
+    /** @param machine "new": each run of CI has another one */
+    private List<String> played(String machine, String script) throws Exception {
+        return launcher("MACHINE=" + machine + "\n" + PLAYED + script)
+                .said()
+                .lines()
+                .toList();
     }
 
     private Result launcher(String script) throws Exception {
@@ -250,6 +381,8 @@ class TestCommandTest {
     private Result run(String... command) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("XDG_CACHE_HOME", folder.toString());
+        builder.environment().remove("HOLDFAST_SEED");
+        builder.environment().remove("HOLDFAST_LINT");
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         return new Result(process.waitFor(), said);

@@ -100,6 +100,24 @@ final class StoriesTest {
                 .allMatch(guard -> files.stream().anyMatch(file -> file.contains(guard)), "is a part of a path");
     }
 
+    @Test
+    void noStoryFixesItsSeed() throws IOException {
+        assertThat(stories()).noneMatch(story -> story.command().stream().anyMatch(word -> word.startsWith("--seed")));
+    }
+
+    @Test
+    void theAgentsTestsRunOnBothReleasesOfDebian() throws IOException {
+        assertThat(testsOfTheAgent("junit")).contains("*").hasSameElementsAs(testsOfTheAgent("junit-on-host"));
+    }
+
+    private static List<String> testsOfTheAgent(String kind) throws IOException {
+        return stories().stream()
+                .map(Story::command)
+                .filter(words -> words.getFirst().equals(kind) && words.get(1).equals("agent"))
+                .flatMap(words -> words.stream().skip(2))
+                .toList();
+    }
+
     /** A command by its name, and each of its cases behind that name. Wrong arguments fail here. */
     private static List<String> played(List<String> arguments) {
         List<CommandLine> path = LabLauncher.commands()

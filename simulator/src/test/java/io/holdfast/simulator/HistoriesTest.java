@@ -23,10 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Random histories of the shipped core: no violation, repeatable to the byte, and as long and as bad as promised. */
 class HistoriesTest {
     private static final int HISTORIES = 3000;
+    private static final int QUICK_HISTORIES = 500;
 
     /** Other seeds with each commit: from its hash, so that a failure on one machine is a failure on all. */
     private static long firstSeed() throws Exception {
-        String given = System.getProperty("holdfast.seeds.from");
+        String given = System.getProperty("holdfast.seeds.from", System.getenv("HOLDFAST_SEED"));
         if (given != null) {
             return Long.parseLong(given);
         }
@@ -38,18 +39,23 @@ class HistoriesTest {
 
     @Test
     void manyRandomHistoriesViolateNothing() {
-        violateNothing(1);
+        violateNothing(1, QUICK_HISTORIES);
+    }
+
+    @Test
+    void soDoManyMore() {
+        violateNothing(1 + QUICK_HISTORIES, HISTORIES - QUICK_HISTORIES);
     }
 
     @Test
     void soDoThoseOfThisCommit() throws Exception {
-        violateNothing(firstSeed());
+        violateNothing(firstSeed(), HISTORIES);
     }
 
-    private static void violateNothing(long from) {
+    private static void violateNothing(long from, int histories) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        String[] arguments = {"--seeds", String.valueOf(HISTORIES), "--from", String.valueOf(from)};
+        String[] arguments = {"--seeds", String.valueOf(histories), "--from", String.valueOf(from)};
         int exit = Main.run(arguments, print, System.err);
         String text = out.toString(StandardCharsets.UTF_8);
         System.out.println(text.lines().findFirst().orElse(""));
