@@ -154,7 +154,7 @@ record Features(
         // After all sources of alarms: one that is not listed yet would count as ended.
         NotifyFeature.add(frame, AlarmDesk.add(frame, story, management::status));
         if (settings.fourEyes()) {
-            FourEyesFeature.add(frame, people, backups.settings());
+            FourEyesFeature.add(frame, people, backups.settings(), replicas);
         }
         RestServer server = new RestServer(
                 settings.listen(),

@@ -30,6 +30,7 @@ final class TaskWorld implements AutoCloseable {
     TestManager manager;
     private Mortal mortal = new Mortal();
     private int names;
+    private boolean fourEyes;
 
     private @Nullable TwoSites sites;
 
@@ -106,7 +107,9 @@ final class TaskWorld implements AutoCloseable {
     }
 
     private TestManager start() {
-        return TestManager.start(directory, agents, panel, mortal::around, () -> {});
+        return fourEyes
+                ? TestManager.startWithFourEyes(directory, agents)
+                : TestManager.start(directory, agents, panel, mortal::around, () -> {});
     }
 
     /**
@@ -143,6 +146,11 @@ final class TaskWorld implements AutoCloseable {
         return manager.ledger.access(List.of("task")).stream()
                 .anyMatch(row ->
                         row.id().equals(task) && !String.valueOf(row.content()).contains("\"end\":null"));
+    }
+
+    void switchFourEyesOn() {
+        fourEyes = true;
+        replaceLeader();
     }
 
     void replaceLeader() {

@@ -5,6 +5,8 @@ import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.Fields;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,5 +100,16 @@ public final class RecoveryPlanJson {
         return pairs.entrySet().stream()
                 .map(pair -> pair.getKey() + "=" + pair.getValue())
                 .toList();
+    }
+
+    /** The latest instant for the points of a run on replicas; 0: the body names none. */
+    public static long before(Fields fields) {
+        try {
+            return fields.has("before")
+                    ? Math.max(1, Instant.parse(fields.text("before")).toEpochMilli())
+                    : 0;
+        } catch (DateTimeException | ArithmeticException wrong) {
+            throw ProblemException.about("before", ProblemText.FIELD_FORM, "before", "2030-01-31T03:00:00+08:00");
+        }
     }
 }

@@ -5,12 +5,16 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.view.Fields;
 import io.javalin.http.Context;
 import java.util.List;
+import java.util.Optional;
 
 /** The recovery plans that name a peer site. They share their routes and their names with those on backups. */
 public interface ReplicaPlans {
     List<Api.RecoveryPlan> all();
 
     boolean has(String name);
+
+    /** Differs for another plan of this name, and after each move between the sites. Empty: there is no such plan. */
+    Optional<String> identity(String name);
 
     /** Answers the PUT on such a plan. */
     void put(Context context, Fields fields);

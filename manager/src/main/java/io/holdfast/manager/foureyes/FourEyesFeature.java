@@ -3,15 +3,16 @@ package io.holdfast.manager.foureyes;
 import io.holdfast.manager.access.FourEyes;
 import io.holdfast.manager.access.People;
 import io.holdfast.manager.backups.BackupSettingsRoutes;
+import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.frame.Frame;
 
 /** Guards the routes of all other features, so it is added last. */
 public final class FourEyesFeature {
     private FourEyesFeature() {}
 
-    public static void add(Frame frame, People people, BackupSettingsRoutes backups) {
+    public static void add(Frame frame, People people, BackupSettingsRoutes backups, ReplicaPlans replicas) {
         FourEyes eyes = new FourEyes(people.accounts(), people.signIn(), frame::wallMillis, frame.alarms()::tell);
-        Stakes stakes = new Stakes(frame.directory(), backups, people.forwarder());
+        Stakes stakes = new Stakes(frame.directory(), backups, replicas, people.forwarder());
         frame.routes().replaceAll(new SecondPerson(eyes, stakes, frame.writes(), people.secret())::guard);
     }
 }

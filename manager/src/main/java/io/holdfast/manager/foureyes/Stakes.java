@@ -18,6 +18,8 @@ import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.Permissions;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupSettingsRoutes;
+import io.holdfast.manager.backups.RecoveryPlanJson;
+import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.clusters.ClusterChange;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.problem.ProblemException;
@@ -27,6 +29,7 @@ import io.holdfast.manager.store.RequestJson;
 import io.holdfast.manager.view.Fields;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -93,11 +96,13 @@ public final class Stakes {
 
     private final Directory directory;
     private final BackupSettingsRoutes backups;
+    private final ReplicaPlans replicas;
     private final AuditForwarder audit;
 
-    public Stakes(Directory directory, BackupSettingsRoutes backups, AuditForwarder audit) {
+    public Stakes(Directory directory, BackupSettingsRoutes backups, ReplicaPlans replicas, AuditForwarder audit) {
         this.directory = directory;
         this.backups = backups;
+        this.replicas = replicas;
         this.audit = audit;
     }
 
@@ -168,7 +173,7 @@ public final class Stakes {
             }
             case "repository" -> new Thing(backups.records().repository(given).location(), given);
             case "policy" -> known(backups.records().all(BackupRecords.POLICY), "backup policy", given);
-            case "plan" -> known(backups.records().all(BackupRecords.PLAN), "recovery plan", given);
+            case "plan" -> replicas.identity(given).map(id -> new Thing(id, given)).orElseGet(() -> known(backups.records().all(BackupRecords.PLAN), "recovery plan", given));
             default -> new Thing(given, given);
         };
     }
@@ -277,11 +282,13 @@ public final class Stakes {
 
     private Stake failover(Context context) {
         Fields fields = Fields.of(context.body());
-        return typed(
-                context,
-                "recovery-plan failover {plan} --confirm {plan}",
-                (fields.flag("withoutProof", false) ? " --without-proof" : "")
-                        + (fields.has("before") ? " --before " + quoted(fields.text("before")) : ""));
+        boolean withoutProof = fields.flag("withoutProof", false);
+        long beforeMillis = RecoveryPlanJson.before(fields);
+        String command = named(context, "holdfast recovery-plan failover {plan} --confirm {plan}")
+                + (withoutProof ? " --without-proof" : "")
+                + (beforeMillis == 0 ? "" : " --before " + Instant.ofEpochMilli(beforeMillis));
+        // The command line and the console write these two differently.
+        return new Stake(command, body(context).put("withoutProof", withoutProof).put("before", beforeMillis));
     }
 
     private @Nullable Stake planRemoval(Context context) {

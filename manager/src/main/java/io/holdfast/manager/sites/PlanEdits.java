@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,6 +48,13 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
     public boolean has(String name) {
         sites.records().current();
         return sites.named(name) != null;
+    }
+
+    @Override
+    public Optional<String> identity(String name) {
+        sites.records().current();
+        return Optional.ofNullable(sites.named(name))
+                .map(plan -> plan.id() + "/" + plan.home().number());
     }
 
     @Override

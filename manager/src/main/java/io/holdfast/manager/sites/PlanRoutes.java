@@ -62,7 +62,7 @@ record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
             return;
         }
         Fields fields = Fields.of(context.body());
-        long beforeMillis = before(fields);
+        long beforeMillis = RecoveryPlanJson.before(fields);
         boolean withoutProof = fields.flag("withoutProof", false);
         Plan plan = confirmed(context, fields);
         if (plan.home().here() && SiteFailover.unsettled(plan).isEmpty()) {
@@ -72,17 +72,6 @@ record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
             throw SiteText.NO_PROOF.refusal(plan.peer());
         }
         begin(context, plan, PlanRun.Kind.FAILOVER, TaskKind.SITE_FAILOVER, beforeMillis, withoutProof);
-    }
-
-    /** 0: the body names no instant. */
-    static long before(Fields fields) {
-        try {
-            return fields.has("before")
-                    ? Math.max(1, Instant.parse(fields.text("before")).toEpochMilli())
-                    : 0;
-        } catch (DateTimeException | ArithmeticException wrong) {
-            throw ProblemException.about("before", ProblemText.FIELD_FORM, "before", "2030-01-31T03:00:00+08:00");
-        }
     }
 
     /** Stores the task of a run, and answers with it. */

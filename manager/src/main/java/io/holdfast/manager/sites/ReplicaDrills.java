@@ -59,7 +59,7 @@ final class ReplicaDrills {
             return;
         }
         Fields fields = Fields.of(context.body());
-        long beforeMillis = PlanRoutes.before(fields);
+        long beforeMillis = RecoveryPlanJson.before(fields);
         int keepSeconds = fields.integer("keepSeconds", 0);
         RecoveryPlanJson.require(
                 keepSeconds >= 0 && keepSeconds <= LONGEST_KEEP_SECONDS, "keepSeconds", "0.." + LONGEST_KEEP_SECONDS);
