@@ -74,7 +74,7 @@ const plans = [
     failoverProof: "none",
     runs: [run("switch-over", 30, "given-away", 0), run("failover", 52, "person", 3900)],
   }),
-  plan("accounts", [vm("ledger", 95_000, { stage: "catching-up", percent: 62, backlogBytes: 700 << 20 })], {
+  plan("accounts", [vm("ledger", 95_000, { stage: "catching-up", percent: 62, backlogBytes: 700 << 20, points: [] })], {
     role: "primary",
     failoverProof: "witness",
     rpoMet: false,

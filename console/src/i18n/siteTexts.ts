@@ -137,7 +137,8 @@ export const sitesEn = {
   wouldLose: "The writes after this point are lost: up to {{span}}.",
   madeSure: "I have made sure that the VMs at the primary site are off, and stay off.",
   retry: "Repeat failover",
-  retryMeans: "The VMs that are still replicas here are tried again, from the same points.",
+  retryMeans: "The VMs that are still replicas here are tried again. One without such a point stays down.",
+  samePoints: "As in the last attempt",
   confirmHome: "Confirm home",
   confirmHomeMeans:
     "First make sure that nobody has ordered a failover at {{site}}. Otherwise the VMs will run at both sites.",
@@ -273,7 +274,8 @@ export const sitesZh: typeof sitesEn = {
   wouldLose: "此恢复点之后的写入将丢失：最多 {{span}}。",
   madeSure: "我已确认主站点的虚拟机已关机，并且不会再启动。",
   retry: "重试故障切换",
-  retryMeans: "对本站点仍是容灾副本的虚拟机，从相同的恢复点再试一次。",
+  retryMeans: "对本站点仍是容灾副本的虚拟机再试一次。没有此类恢复点的虚拟机不会启动。",
+  samePoints: "与上次尝试相同",
   confirmHome: "确认归属",
   confirmHomeMeans: "请先确认没有人在 {{site}} 下达过故障切换。否则虚拟机会在两个站点同时运行。",
 };

@@ -133,10 +133,59 @@ export const DrillDialog = following(function Drill(props) {
 const failOver = (plan: Plan, body: Schemas["SiteFailover"]) =>
   client.POST("/recovery-plans/{plan}/actions/failover", { ...at(plan), body });
 
-export const RetryDialog = following(function Retry(props) {
+/** Later than any point. The browser's clock would differ between the two people of the four-eyes rule. */
+const afterAllPoints = "9999-01-01T00:00:00Z";
+
+function RetryChoice({ plan }: { plan: Plan }) {
+  const { t } = useWords();
+  const cells = useCells();
+  const before = Form.useWatch<string | undefined>("before");
+  const replicas = plan.replication.vms.filter(({ points }) => points.length);
+  const tried = plan.replication.runs
+    .filter(({ kind, proof }) => kind === "failover" || proof)
+    .flatMap(({ vms }) => vms);
+  const rows = replicas.map(({ name, points }) => ({
+    name,
+    point: before
+      ? pointOf({ points, pointAt: null }, before)
+      : (tried.find((vm) => vm.name === name)?.pointAt ?? null),
+  }));
   return (
-    <Order {...props} word="retry" send={({ confirm }) => failOver(props.plan, { confirm })}>
+    <>
+      <Form.Item name="before" label={t("sites.point")}>
+        <Select
+          options={[
+            { value: "", label: t("sites.samePoints") },
+            { value: afterAllPoints, label: t("sites.newest") },
+            ...instantsOf(replicas).map((value) => ({ value, label: cells.time(value) })),
+          ]}
+        />
+      </Form.Item>
+      <Table
+        className="site-points"
+        rowKey="name"
+        size="small"
+        pagination={pagesOf(5)}
+        dataSource={rows}
+        columns={[
+          { title: t("sites.vm"), className: "wrap", dataIndex: "name" },
+          { title: t("sites.point"), render: (_, { point }) => cells.time(point) },
+        ]}
+      />
+    </>
+  );
+}
+
+export const RetryDialog = following(function Retry(props) {
+  const { plan } = props;
+  return (
+    <Order
+      {...props}
+      word="retry"
+      send={({ confirm, before }) => failOver(plan, { confirm, before: before || undefined })}
+    >
       <p>{useWords().t("sites.retryMeans")}</p>
+      <RetryChoice plan={plan} />
     </Order>
   );
 });

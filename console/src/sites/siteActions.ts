@@ -55,7 +55,8 @@ const atStandby = (plan: Plan, { t }: Words) => (isStandby(plan) ? null : t("sit
 /** The plan has moved here, but not every VM has started. */
 function hasFailedHere(plan: Plan) {
   const [last] = plan.replication.runs;
-  return !isStandby(plan) && last?.state === "failed" && last.proof !== "";
+  const hasReplicas = last?.state !== "running" && plan.replication.vms.some(({ points }) => points.length);
+  return !isStandby(plan) && (hasReplicas || (last?.state === "failed" && last.proof !== ""));
 }
 
 export const planActions: Action<Plan>[] = [

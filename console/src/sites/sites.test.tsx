@@ -1,4 +1,4 @@
-import { screen, waitFor } from "@testing-library/react";
+import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { Schemas } from "../api/client";
 import { managerAnswers, press, type } from "../testing/manager";
@@ -59,6 +59,24 @@ it.each([
   await press("Failover");
   await waitFor(() =>
     expect(writes).toEqual([["POST /recovery-plans/shop/actions/failover", { confirm: "shop", withoutProof }]]),
+  );
+});
+
+it.each([
+  ["As in the last attempt", undefined],
+  ["Newest point", "9999-01-01T00:00:00Z"],
+  [/:04/, at("10:00:04.500")],
+])("a repeated failover takes other points only when they are chosen: %s", async (choice, before) => {
+  const writes = await showPlan({ role: "primary", vms: [vm("db"), web] });
+  await press("Actions");
+  await press("Repeat failover");
+  fireEvent.mouseDown(await screen.findByRole("combobox"));
+  fireEvent.click(await screen.findByText(choice, { selector: ".ant-select-item-option-content" }));
+  type(/name of the plan/, "shop");
+  await waitFor(() => expect(isReady()).toBe(true));
+  await press("Repeat failover");
+  await waitFor(() =>
+    expect(writes).toEqual([["POST /recovery-plans/shop/actions/failover", { confirm: "shop", before }]]),
   );
 });
 

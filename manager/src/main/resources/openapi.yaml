@@ -4146,7 +4146,7 @@ components:
       required: [confirm]
       properties:
         confirm: {type: string, description: The name of the plan}
-        before: {type: string, format: date-time, description: 'Each VM takes its last point up to this instant. Default: the newest'}
+        before: {type: string, format: date-time, description: 'Each VM takes its last point up to this instant. Default: the newest; in a repeated failover, the point of the last attempt'}
         withoutProof: {type: boolean, description: 'The person has made sure that the VMs at the primary site are off. Needed while failoverProof is none'}
     PlanReplication:
       type: object
@@ -4175,7 +4175,7 @@ components:
         backlogBytes: {type: integer, format: int64}
         sentBytes: {type: integer, format: int64, description: 'By its present host, since the start of that agent'}
         comparedBytes: {type: integer, format: int64, description: Likewise}
-        points: {type: array, description: 'The hourly ones, the oldest first. Only the standby site tells them', items: {type: string, format: date-time}}
+        points: {type: array, description: 'The hourly ones, the oldest first. A primary site tells only those of a VM that is still a replica, with its newest', items: {type: string, format: date-time}}
         problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
     PlanRun:
       type: object

@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.protocol.agent.StartVm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery plans on replicas, between two managers. Each test has plans of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -206,6 +209,91 @@ class ReplicationTest {
 
         assertThat(b.get("/vms/" + vm).path("cpuCores").asInt()).isOne();
         assertThat(b.get("/vms/" + vm).path("disks")).hasSize(1);
+    }
+
+    /** Lets each replica keep its point, and get a newer one. Gives the instant of that VM's kept point. */
+    private String keepPoint(String plan, int vm) {
+        String path = "/vms/" + vm;
+        int kept = TwoSites.replication(b, plan).at(path + "/points").size();
+        hosts.keepPoints();
+        b.until("a newer point", () -> {
+            JsonNode its = TwoSites.replication(b, plan).at(path);
+            return its.path("points").has(kept) && !its.path("points").get(kept).equals(its.path("pointAt"));
+        });
+        a.agents.advance(Duration.ofSeconds(3));
+        return TwoSites.replication(b, plan).at(path + "/points/" + kept).asText();
+    }
+
+    private static String before(String instant) {
+        return ", 'withoutProof': true, 'before': '" + instant + "'";
+    }
+
+    private static String advisedInstant(JsonNode report) {
+        String text = report.at("/failure/text/en").asText();
+        assertThat(text).contains("--before ");
+        return text.replaceFirst(".*--before (\\S+Z).*", "$1");
+    }
+
+    @Test
+    void aReplicaWithoutSuchAPointStaysDownUntilAnInstantGivesItOneAlsoUnderANewLeader() {
+        String db = sites.replicated(a);
+        String clean = keepPoint(db, 0);
+        String web = sites.runningVm(a);
+        set(db, "", db, web);
+        b.until("its replica", () -> TwoSites.replication(b, db).at("/vms/1/pointAt").isTextual());
+        String later = keepPoint(db, 1);
+        sites.cutLink(true);
+        run(b, db, "failover", before(clean), "failed");
+        b.replaceLeader();
+        a.agents.advance(Duration.ofSeconds(61));
+
+        for (String more : List.of("", before(clean))) {
+            assertThat(advisedInstant(run(b, db, "failover", more, "failed"))).isEqualTo(later);
+            assertThat(b.get("/vms/" + web).path("replica").asBoolean()).isTrue();
+        }
+        assertThat(TwoSites.replication(b, db).at("/vms/0/points")).isEmpty();
+        assertThat(TwoSites.replication(b, db).at("/vms/1/points")).hasSize(2);
+
+        JsonNode report = run(b, db, "failover", before(later), "done");
+
+        assertThat(report.path("vms").findValuesAsText("pointAt")).containsExactly(later);
+        assertThat(b.state(web)).isEqualTo("running");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"failover", "switch-over"})
+    void aRepeatedFailoverGoesBackToAnEarlierPointAndKeepsThatChoice(String first) {
+        String vm = sites.replicated(a);
+        String hourly = keepPoint(vm, 0);
+        boolean lost = first.equals("failover");
+        sites.cutLink(lost);
+        hosts.settleFailure = "input/output error";
+        run(b, vm, first, lost ? ", 'withoutProof': true" : "", "failed");
+        run(b, vm, "failover", before(hourly), "failed");
+        hosts.settleFailure = "";
+
+        assertThat(run(b, vm, "failover", "", "done").at("/vms/0/pointAt").asText())
+                .isEqualTo(hourly);
+    }
+
+    /** Release 0.3.0 has stored no points at a failover. */
+    @Test
+    void aReplicaWithUnknownPointsTakesItsNewestOnlyWhenAsked() throws Exception {
+        String vm = sites.replicated(a);
+        String hourly = keepPoint(vm, 0);
+        sites.cutLink(true);
+        hosts.settleFailure = "input/output error";
+        run(b, vm, "failover", ", 'withoutProof': true", "failed");
+        hosts.settleFailure = "";
+        b.manager.ledger.storeAccess(List.of(
+                new AccessRecord("site-points", b.get("/vms/" + vm).path("id").asText(), null)));
+        b.replaceLeader();
+
+        run(b, vm, "failover", before(hourly), "failed");
+        String advised = advisedInstant(run(b, vm, "failover", "", "failed"));
+
+        assertThat(run(b, vm, "failover", before(advised), "done").at("/vms/0/pointAt").asText())
+                .isGreaterThan(hourly);
     }
 
     @Test

@@ -312,7 +312,12 @@ public final class RecoveryPlanCommands implements Runnable {
     @Command(
             name = "recover",
             aliases = "failover",
-            description = "Starts the VMs of a lost site here; its latest writes are lost")
+            description = "Starts the VMs of a lost site here; its latest writes are lost",
+            footer = {
+                "",
+                "Repeat it for replicas that have not started. They take the points of the",
+                "last attempt, unless --before chooses others."
+            })
     int recover(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--confirm", required = true, paramLabel = "NAME", description = ONCE_MORE) String confirm,

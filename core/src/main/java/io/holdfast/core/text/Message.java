@@ -765,8 +765,8 @@ public enum Message implements Wording {
             "对端站点可能已接管恢复计划 {0}，因此其虚拟机不会启动或唤醒。请修复链路，或查看对端站点后确认该计划的归属。"),
     ALARM_REPLICA_UNSETTLED(
             ERROR,
-            "Replica {0} can't start: {1}. Order the failover again, perhaps with an earlier point.",
-            "容灾副本 {0} 无法启动：{1}。请重新执行故障切换，必要时选择更早的恢复点。"),
+            "Replica {0} can't start: {1}. Order the failover again, perhaps with another point.",
+            "容灾副本 {0} 无法启动：{1}。请重新执行故障切换，必要时选择其他恢复点。"),
     ALARM_VM_HELD(
             WARNING,
             "{1} holds {0} down. Make sure that it can't return as a primary, then: \"holdfast vm release {0}\".",

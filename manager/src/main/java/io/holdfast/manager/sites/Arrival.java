@@ -94,10 +94,11 @@ final class Arrival implements PlanRuns.Course {
         if (line.failed() || line.askedMillis() != 0) {
             return line;
         }
-        if (!(PlanStart.vm(plan.state(), line) instanceof Vm vm)
-                || vm.replica() == null
-                || !(line.point() instanceof PlanRun.Point chosen)) {
+        if (!(PlanStart.vm(plan.state(), line) instanceof Vm vm) || vm.replica() == null) {
             return line.givenUp(SiteText.NO_POINT.of(line.name()));
+        }
+        if (!(line.point() instanceof PlanRun.Point chosen)) {
+            return line.givenUp(new ReplicaPoints(sites, plan).advice(vm));
         }
         if (vm.part().role() == Replica.Role.UNSETTLED) {
             return line.givenUp(Words.ofArgument(vm.part().problem()));

@@ -197,6 +197,7 @@ final class PlanKeeper {
         List<Vm> members =
                 plans.stream().flatMap(plan -> plan.members().stream()).toList();
         sites.sights().keepOnly(members);
+        ReplicaPoints.keepOnly(records, members);
         done.keySet()
                 .removeIf(subject -> plans.stream().noneMatch(plan -> subject.startsWith(Sights.aboutVm(plan, ""))));
         List<ReceiverStatus> receivers = members.stream()

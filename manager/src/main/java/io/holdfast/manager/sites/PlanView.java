@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.util.Collections;
@@ -113,13 +114,16 @@ record PlanView(Sites sites, SiteLeases leases) {
                 .backlogBytes(sender.getBacklogBytes())
                 .sentBytes(sender.getSentBytes())
                 .comparedBytes(sender.getComparedBytes())
-                .points(
-                        vm == null
-                                ? List.of()
-                                : sites.sights().receiver(vm).getKeptList().stream()
-                                        .flatMap(kept -> Stream.ofNullable(Texts.instant(kept.getCutWallMillis())))
-                                        .toList())
+                .points(vm == null ? List.of() : points(plan, vm))
                 .problem(problem(sites, plan, entry) instanceof Words why ? why.text() : null);
+    }
+
+    private List<String> points(Plan plan, Vm vm) {
+        Stream<Long> instants = plan.home().here()
+                ? new ReplicaPoints(sites, plan).noted(vm).stream().map(PlanRun.Point::wallMillis)
+                : sites.sights().receiver(vm).getKeptList().stream().map(ReplicaPoint::getCutWallMillis);
+        return instants.flatMap(millis -> Stream.ofNullable(Texts.instant(millis)))
+                .toList();
     }
 
     private static Api.PlanRun of(PlanRun run) {

@@ -107,7 +107,7 @@ final class ReplicaDrill implements PlanRuns.Course {
 
     private PlanRun.Line line(Plan plan, Plan.Entry entry) {
         if (!(entry.vm() instanceof Vm vm
-                && SiteFailover.point(sites, plan, vm, beforeMillis) instanceof PlanRun.Point point)) {
+                && new ReplicaPoints(sites, plan).choose(vm, beforeMillis) instanceof PlanRun.Point point)) {
             return PlanRun.Line.of(entry, true, null).givenUp(SiteText.NO_POINT.of(entry.name()));
         }
         // The newest has another id by the time that its receiver is asked.

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A failover that a person has ordered at the standby: gets its proof, and chooses the points. */
@@ -69,23 +70,10 @@ final class SiteFailover implements PlanRuns.Course {
         }
     }
 
-    /** On the points that were chosen then. */
     private PlanRun again(Plan plan, PlanRun run) {
         if (run.lines().isEmpty() && !unsettled(plan).isEmpty()) {
-            List<PlanRun.Line> former = sites.records().runs(plan.id()).stream()
-                    .filter(each -> each.home() == run.home() - 1 && each.proof() != Home.Got.NONE)
-                    .flatMap(each -> each.lines().stream())
-                    .toList();
-            return run.with(unsettled(plan).stream()
-                    .map(entry -> PlanRun.Line.of(
-                            entry,
-                            true,
-                            former.stream()
-                                    .filter(line -> line.lineage().equals(entry.lineage()))
-                                    .findFirst()
-                                    .map(PlanRun.Line::point)
-                                    .orElse(new PlanRun.Point("", 0, -1, List.of()))))
-                    .toList());
+            ReplicaPoints points = new ReplicaPoints(sites, plan);
+            return run.with(lines(unsettled(plan), vm -> points.chooseAgain(vm, beforeMillis)));
         }
         Arrival.points(run).forEach((vm, point) -> plan.store(new SiteRequest.Settle(vm, point)));
         return run.by(plan.home().got()).to(PlanRun.Stage.STARTING);
@@ -118,20 +106,20 @@ final class SiteFailover implements PlanRuns.Course {
                                         && sites.sights().receiver(vm).getPort() == 0))) {
             return run;
         }
-        List<PlanRun.Line> lines = plan.entries().stream()
-                .map(entry -> PlanRun.Line.of(
-                        entry, true, entry.vm() instanceof Vm vm ? point(sites, plan, vm, beforeMillis) : null))
-                .toList();
+        ReplicaPoints points = new ReplicaPoints(sites, plan);
+        List<PlanRun.Line> lines = lines(plan.entries(), vm -> points.choose(vm, beforeMillis));
         // The higher home would end the originals, and nothing could take their place.
         if (lines.stream().allMatch(line -> line.point() == null)) {
             throw SiteText.NO_POINT.refusal(lines.getFirst().name());
         }
         Arrival.requirePossible(plan, run.actor());
-        return withoutProof || seek(plan)
-                ? run.with(lines)
-                        .by(withoutProof ? Home.Got.PERSON : Home.Got.WITNESS)
-                        .to(PlanRun.Stage.STARTING)
-                : run;
+        if (!withoutProof && !seek(plan)) {
+            return run;
+        }
+        points.note();
+        return run.with(lines)
+                .by(withoutProof ? Home.Got.PERSON : Home.Got.WITNESS)
+                .to(PlanRun.Stage.STARTING);
     }
 
     private boolean seek(Plan plan) {
@@ -140,35 +128,9 @@ final class SiteFailover implements PlanRuns.Course {
         return leases.seek(plan, TimeUnit.NANOSECONDS.toMillis(now - seeksSinceNanos));
     }
 
-    /**
-     * The last point of a replica up to this instant, and what it lacks until the primary was last heard.
-     *
-     * @param beforeMillis 0: the newest
-     * @return null: it has none
-     */
-    static PlanRun.@Nullable Point point(Sites sites, Plan plan, Vm vm, long beforeMillis) {
-        ReceiverStatus status = sites.sights().receiver(vm);
-        if (!(sites.sights().point(plan, vm) instanceof Sights.Point newest)) {
-            // A receiver that has not answered may have one all the same.
-            return beforeMillis == 0 && status.getPort() == 0 && vm.part().role() == Replica.Role.RECEIVING
-                    ? new PlanRun.Point("", 0, -1, List.of())
-                    : null;
-        }
-        long silentMillis = sites.sights().word(plan.peer()) instanceof Sights.Seen<SiteWord> heard
-                ? sites.sights().ageMillis(heard)
-                : 0;
-        long lostMillis = Math.max(0, newest.ageMillis() - silentMillis);
-        if (beforeMillis == 0 || newest.wallMillis() <= beforeMillis) {
-            return new PlanRun.Point(beforeMillis == 0 ? "" : newest.id(), newest.wallMillis(), lostMillis, List.of());
-        }
-        return status.getKeptList().reversed().stream()
-                .filter(kept -> kept.getCutWallMillis() <= beforeMillis)
-                .findFirst()
-                .map(kept -> new PlanRun.Point(
-                        kept.getId(),
-                        kept.getCutWallMillis(),
-                        lostMillis + newest.wallMillis() - kept.getCutWallMillis(),
-                        List.of()))
-                .orElse(null);
+    private static List<PlanRun.Line> lines(List<Plan.Entry> entries, Function<Vm, PlanRun.@Nullable Point> choice) {
+        return entries.stream()
+                .map(entry -> PlanRun.Line.of(entry, true, entry.vm() instanceof Vm vm ? choice.apply(vm) : null))
+                .toList();
     }
 }

@@ -23,6 +23,7 @@ final class SiteRecords {
     static final RecordKind<PeerWitness> WITNESS = new RecordKind<>("site-witness", PeerWitness.class);
     static final RecordKind<Pledge> PLEDGE = new RecordKind<>("site-pledge", Pledge.class);
     static final RecordKind<Reliance> RELIANCE = new RecordKind<>("site-reliance", Reliance.class);
+    static final RecordKind<ReplicaPoints.Noted> POINTS = new RecordKind<>("site-points", ReplicaPoints.Noted.class);
 
     private final Records records;
 
@@ -30,7 +31,7 @@ final class SiteRecords {
         records = new Records(
                 frame.ledger(),
                 frame.leadership()::epoch,
-                List.of(PEER, PLAN, RUN, DEFINITION, WITNESS, PLEDGE, RELIANCE));
+                List.of(PEER, PLAN, RUN, DEFINITION, WITNESS, PLEDGE, RELIANCE, POINTS));
     }
 
     /** See {@link Records#current}. */
@@ -58,6 +59,13 @@ final class SiteRecords {
         if (!Objects.equals(current().find(kind, id), record)) {
             records.store(List.of(kind.row(id, record)));
         }
+    }
+
+    /** In one transaction. */
+    <T> void putAll(RecordKind<T> kind, Map<String, T> byId) {
+        records.store(byId.entrySet().stream()
+                .map(each -> kind.row(each.getKey(), each.getValue()))
+                .toList());
     }
 
     Collection<PeerSite> peers() {

@@ -73,6 +73,12 @@ enum SiteText {
     NO_POINT(
             "{0} has no such point at the standby site. Wait for its first copy, or choose a later instant.",
             "{0} 在备站点没有这样的恢复点。请等待首次复制完成，或选择更晚的时刻。"),
+    OTHER_POINTS(
+            "It has no such point, and stays down. To start it from its oldest one, repeat the failover with --before {0}",
+            "它没有这样的恢复点，因此不会启动。要从其最早的恢复点启动，请重新执行故障切换并加上 --before {0}"),
+    POINTS_UNKNOWN(
+            "No point of it is known, so it stays down. To try its newest data, repeat the failover with --before {0}",
+            "它没有已知的恢复点，因此不会启动。要尝试其最新数据，请重新执行故障切换并加上 --before {0}"),
     BEHIND("The newest point of {0} is older than {1} s.", "{0} 的最新恢复点已超过 {1} 秒。"),
     FIRST_COPY("{0} has no whole copy at the standby site yet.", "{0} 在备站点尚无完整副本。"),
     STILL_RUNS(

@@ -47,6 +47,7 @@ final class TakeOver implements PlanRuns.Course {
         }
         PlanWord peer = sites.sights().word(plan);
         if (given(plan, peer) instanceof SwitchOverWord gift) {
+            new ReplicaPoints(sites, plan).note();
             return run.with(plan.entries().stream()
                             .map(entry -> line(entry, gift))
                             .toList())

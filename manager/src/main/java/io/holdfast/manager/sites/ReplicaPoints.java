@@ -1,0 +1,158 @@
+package io.holdfast.manager.sites;
+
+import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.Replica;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.protocol.peersite.SiteWord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the point from which a replica starts. Each list has the oldest first. */
+public final class ReplicaPoints {
+    /** Whichever the replica has last got. */
+    private static final PlanRun.Point NEWEST = new PlanRun.Point("", 0, -1, List.of());
+
+    /**
+     * The points of one replica when its plan came here. No receiver runs afterwards that could tell them.
+     *
+     * @param home the number of the new home
+     */
+    public record Noted(String plan, long home, List<PlanRun.Point> points) {}
+
+    private final Sites sites;
+    private final Plan plan;
+
+    ReplicaPoints(Sites sites, Plan plan) {
+        this.sites = sites;
+        this.plan = plan;
+    }
+
+    /**
+     * At the standby: the last point up to this instant.
+     *
+     * @param beforeMillis 0: the newest
+     * @return null: it has none
+     */
+    PlanRun.@Nullable Point choose(Vm vm, long beforeMillis) {
+        List<PlanRun.Point> points = received(vm);
+        if (beforeMillis != 0) {
+            return lastUpTo(points, beforeMillis);
+        }
+        // A receiver that has not answered may have one all the same.
+        boolean silent = sites.sights().receiver(vm).getPort() == 0 && vm.part().role() == Replica.Role.RECEIVING;
+        return points.isEmpty() && !silent ? null : newest(points);
+    }
+
+    /**
+     * The same for a replica that has not started when its plan came here.
+     *
+     * @param beforeMillis 0: what the last run has chosen, even if that is none. Newer data may be infected
+     */
+    PlanRun.@Nullable Point chooseAgain(Vm vm, long beforeMillis) {
+        if (beforeMillis == 0) {
+            long home = plan.home().number();
+            return sites.records().runs(plan.id()).stream()
+                    .filter(run -> run.home() == home
+                            ? run.kind() == PlanRun.Kind.FAILOVER
+                            : run.home() == home - 1 && run.proof() != Home.Got.NONE)
+                    .flatMap(run -> run.lines().stream())
+                    .filter(line -> vm.id().equals(line.vm()))
+                    .findFirst()
+                    .map(PlanRun.Line::point)
+                    .orElse(null);
+        }
+        List<PlanRun.Point> points = noted(vm);
+        boolean afterAll = beforeMillis >= afterLastPointMillis().orElse(Long.MAX_VALUE)
+                && points.stream().allMatch(point -> point.wallMillis() <= beforeMillis);
+        return afterAll ? newest(points) : lastUpTo(points, beforeMillis);
+    }
+
+    /** For a replica that has got no point, with an instant that would give it one. */
+    Words advice(Vm vm) {
+        List<PlanRun.Point> points = noted(vm);
+        if (!points.isEmpty()) {
+            return SiteText.OTHER_POINTS.of(
+                    String.valueOf(Texts.instant(points.getFirst().wallMillis())));
+        }
+        OptionalLong after = afterLastPointMillis();
+        return after.isPresent()
+                ? SiteText.POINTS_UNKNOWN.of(String.valueOf(Texts.instant(after.getAsLong())))
+                : SiteText.NO_POINT.of(vm.name());
+    }
+
+    /** Before the home is taken. */
+    void note() {
+        Map<String, Noted> all = new HashMap<>();
+        for (Vm vm : plan.members()) {
+            all.put(vm.id().value(), new Noted(plan.id(), plan.home().number() + 1, received(vm)));
+        }
+        sites.records().putAll(SiteRecords.POINTS, all);
+    }
+
+    /** Empty unless the VM is still a replica although its plan has come here. */
+    List<PlanRun.Point> noted(Vm vm) {
+        return vm.onStandby()
+                        && plan.home().here()
+                        && sites.records().find(SiteRecords.POINTS, vm.id().value()) instanceof Noted noted
+                        && noted.plan().equals(plan.id())
+                        && noted.home() == plan.home().number()
+                ? noted.points()
+                : List.of();
+    }
+
+    /** Drops the notes of all but the replicas among these. */
+    static void keepOnly(SiteRecords records, List<Vm> members) {
+        Map<String, Noted> unused = records.all(SiteRecords.POINTS);
+        members.stream().filter(Vm::onStandby).forEach(vm -> unused.remove(vm.id().value()));
+        unused.keySet().forEach(vm -> records.put(SiteRecords.POINTS, vm, null));
+    }
+
+    /** No point arrives once the home is here. So each is older than a run that was ordered since. */
+    private OptionalLong afterLastPointMillis() {
+        return sites.records().runs(plan.id()).stream()
+                .filter(run -> run.home() == plan.home().number())
+                .mapToLong(PlanRun::orderedMillis)
+                .min();
+    }
+
+    /** As its receiver has told them, each with what it lacks until the primary was last heard. */
+    private List<PlanRun.Point> received(Vm vm) {
+        if (!(sites.sights().point(plan, vm) instanceof Sights.Point newest)) {
+            return List.of();
+        }
+        long silentMillis = sites.sights().word(plan.peer()) instanceof Sights.Seen<SiteWord> heard
+                ? sites.sights().ageMillis(heard)
+                : 0;
+        long lostMillis = Math.max(0, newest.ageMillis() - silentMillis);
+        PlanRun.Point last = new PlanRun.Point(newest.id(), newest.wallMillis(), lostMillis, List.of());
+        Stream<PlanRun.Point> hourly = sites.sights().receiver(vm).getKeptList().stream()
+                .map(kept -> new PlanRun.Point(
+                        kept.getId(),
+                        kept.getCutWallMillis(),
+                        lostMillis + newest.wallMillis() - kept.getCutWallMillis(),
+                        List.of()));
+        return Stream.concat(hourly.filter(point -> !point.equals(last)), Stream.of(last))
+                .toList();
+    }
+
+    /** Without its id, for another one may have followed. */
+    private static PlanRun.Point newest(List<PlanRun.Point> points) {
+        return points.isEmpty()
+                ? NEWEST
+                : new PlanRun.Point(
+                        "", points.getLast().wallMillis(), points.getLast().lostMillis(), List.of());
+    }
+
+    private static PlanRun.@Nullable Point lastUpTo(List<PlanRun.Point> points, long wallMillis) {
+        return points.reversed().stream()
+                .filter(point -> point.wallMillis() <= wallMillis)
+                .findFirst()
+                .orElse(null);
+    }
+}
