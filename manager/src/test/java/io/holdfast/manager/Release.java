@@ -45,13 +45,16 @@ record Release(Path folder) {
 
     private Path run(String script, String file, Path into) throws IOException, InterruptedException {
         Files.createDirectories(into);
-        Process process = new ProcessBuilder(
-                        "sh", "-ec", script, folder.resolve(file).toString(), into.toString())
-                .redirectErrorStream(true)
-                .start();
+        output("sh", "-ec", script, folder.resolve(file).toString(), into.toString());
+        return into;
+    }
+
+    /** Of a program that must succeed. */
+    static String output(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
-        return into;
+        return said;
     }
 
     @Override

@@ -44,11 +44,14 @@ class ReleasedStateTest {
     private static final JsonMapper JSON = new JsonMapper();
     /** Their answers tell of the moment, and nothing of what is stored. */
     private static final Set<String> MOMENTARY_PATHS = Set.of("/status", "/readiness", "/management", "/alarms");
-    /** What only hosts can tell; sentences for people; and the renewal time, which follows its profile. */
+    /** What only hosts and peers tell; deliveries, which go on; sentences; and the renewal time of a profile. */
     private static final Pattern NOT_STORED = Pattern.compile("""
             /hosts.*\\.(state|stateSince|since|libvirtConnected|planes|power|watchdog\\.path|cpuLoadCores|memoryUsedBytes)
+            |/hosts.*\\.(bridges|reportedAddress)
+            |/receivers.*\\.delivery
             |/datastores.*\\.(state|space|lastWriteMillis)
-            |/vms.*\\.(state|since|protection|system|use)
+            |/vms.*\\.(state|since|protection|system|use|heartbeat)
+            |/device-labels.*\\.(free|total|hostCount)
             |.*\\.text
             |/clusters.*\\.renewMillis""", Pattern.COMMENTS);
 
@@ -83,18 +86,9 @@ class ReleasedStateTest {
     }
 
     private static void answersAsThen(Release release, Path state) throws IOException {
-        List<String> differences = new ArrayList<>();
-        int compared = 0;
         try (TwinAgents agents = onTheDayOf(release);
                 TestManager manager = TestManager.start(state, agents, new TestManager.Panel())) {
-            for (String line : release.text("answers.tsv.gz").lines().toList()) {
-                String[] recorded = line.split("\t", -1);
-                RestClient.Answer answer = manager.get(recorded[0]);
-                assertThat(answer.status()).as(recorded[0]).hasToString(recorded[1]);
-                if (answer.status() == 200 && !MOMENTARY_PATHS.contains(recorded[0])) {
-                    compared += compare(recorded[0], JSON.readTree(recorded[2]), answer.body(), differences);
-                }
-            }
+            answersAsThen(release, manager);
             assertThat(manager.get("/clusters/default").body().toString()).contains("\"standard\"");
             assertThat(manager.get("/audit/verification").body().toString()).contains("\"intact\":true");
             // The first release had no audit.
@@ -104,12 +98,25 @@ class ReleasedStateTest {
                         .anyMatch(sentence -> sentence.contains("restart priority: high"));
             }
         }
+    }
+
+    static void answersAsThen(Release release, TestManager manager) throws IOException {
+        List<String> differences = new ArrayList<>();
+        int compared = 0;
+        for (String line : release.text("answers.tsv.gz").lines().toList()) {
+            String[] recorded = line.split("\t", -1);
+            RestClient.Answer answer = manager.get(recorded[0]);
+            assertThat(answer.status()).as(recorded[0]).hasToString(recorded[1]);
+            if (answer.status() == 200 && !MOMENTARY_PATHS.contains(recorded[0])) {
+                compared += compare(recorded[0], JSON.readTree(recorded[2]), answer.body(), differences);
+            }
+        }
         assertThat(differences).isEmpty();
         assertThat(compared).isGreaterThan(500);
     }
 
     /** Tokens end and old events are pruned, so the recorded answers hold only for their own time. */
-    private static TwinAgents onTheDayOf(Release release) throws IOException {
+    static TwinAgents onTheDayOf(Release release) throws IOException {
         String status = release.text("answers.tsv.gz")
                 .lines()
                 .filter(line -> line.startsWith("/status\t"))

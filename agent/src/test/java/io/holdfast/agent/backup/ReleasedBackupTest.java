@@ -12,6 +12,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,18 +52,48 @@ class ReleasedBackupTest {
         String id = latest(Catalogue.read(restic, Catalogue.MANIFEST)).backup().getBackupId();
         Catalogue catalogue = Catalogue.around(restic, id);
         Catalogue.Entry entry = catalogue.findWhole(id, "disk0");
-        byte[] disk = new byte[(int) entry.sizeOf("disk0")];
 
-        catalogue.restore(
-                entry,
-                "disk0",
-                (data, offset) -> MemorySegment.ofArray(disk).asSlice(offset).copyFrom(data),
-                job);
+        byte[] disk = restored(catalogue, entry, job);
 
         assertThat(entry.layersOf("disk0")).hasSize(2);
         assertThat(Sha256.of(new ByteArrayInputStream(disk)))
                 .isEqualTo(Files.readString(folder.resolve("disk.sha256")).strip());
         assertThat(catalogue.manifest(entry).get("definition").toString()).contains("\"memoryBytes\":67108864");
+    }
+
+    /** Releases with encryption have also left a datastore. */
+    static List<Path> withEncryption() throws IOException {
+        return Releases.archives("datastore.tar.gz").stream()
+                .map(datastore -> datastore.resolveSibling("vm-backup.tar.gz"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("withEncryption")
+    void anEncryptedVmComesBackWithoutItsKey(Path archive) throws Exception {
+        Job job = new Job(folder);
+        Restic restic = open(archive, job);
+        String id = Catalogue.read(restic, Catalogue.MANIFEST).entries().stream()
+                .filter(entry -> entry.backup().getEncrypted())
+                .findFirst()
+                .orElseThrow()
+                .backup()
+                .getBackupId();
+        Catalogue catalogue = Catalogue.around(restic, id);
+
+        byte[] disk = restored(catalogue, catalogue.findWhole(id, "disk0"), job);
+
+        assertThat(Arrays.copyOf(disk, 4096)).containsOnly(68);
+    }
+
+    private static byte[] restored(Catalogue catalogue, Catalogue.Entry entry, Job job) throws Exception {
+        byte[] disk = new byte[(int) entry.sizeOf("disk0")];
+        catalogue.restore(
+                entry,
+                "disk0",
+                (data, offset) -> MemorySegment.ofArray(disk).asSlice(offset).copyFrom(data),
+                job);
+        return disk;
     }
 
     @Test
