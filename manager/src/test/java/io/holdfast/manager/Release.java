@@ -23,6 +23,11 @@ record Release(Path folder) {
         }
     }
 
+    /** What one of its two sites has written and said. */
+    Release site(String name) {
+        return new Release(folder.resolve("sites").resolve(name));
+    }
+
     String text(String file) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(folder.resolve(file)))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

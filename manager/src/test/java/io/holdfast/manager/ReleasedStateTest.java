@@ -52,6 +52,8 @@ class ReleasedStateTest {
             |/datastores.*\\.(state|space|lastWriteMillis)
             |/vms.*\\.(state|since|protection|system|use|heartbeat)
             |/device-labels.*\\.(free|total|hostCount)
+            |/peer-sites.*\\.(state|version|heardAt|problem|witness)
+            |/recovery-plans.*\\.replication\\.(failoverProof|startsHeld|rpoMet|ageMillis|problems|vms\\[\\d+]\\.(?!name|id).*)
             |.*\\.text
             |/clusters.*\\.renewMillis""", Pattern.COMMENTS);
 

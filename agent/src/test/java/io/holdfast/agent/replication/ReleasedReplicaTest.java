@@ -1,0 +1,117 @@
+package io.holdfast.agent.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.agent.system.Program;
+import io.holdfast.agent.testing.Releases;
+import io.holdfast.protocol.agent.ReplicaPoint;
+import io.holdfast.protocol.agent.ReplicaWork;
+import io.holdfast.protocol.agent.Replicate;
+import io.holdfast.protocol.replica.JournalRecord;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * A replica that each release has received starts from both its points. At the hourly one, the first two blocks of its
+ * disk are full of 17. At the newest, the second is full of 34.
+ */
+class ReleasedReplicaTest {
+    private static final String DISK = "disk0";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private final MemoryDisks disks = new MemoryDisks();
+
+    static List<Path> replicas() throws IOException {
+        return Releases.archives("replica.tar.gz");
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicas")
+    void itSettlesOnItsNewestPoint(Path archive) throws Exception {
+        JournalRecord record = open(archive);
+
+        assertThat(record.toString()).as("fields that have lost their name").doesNotContainPattern("(?m)^ *\\d+[: ]");
+        assertThat(settle("")).startsWith("settled: " + record.getPoint().getId());
+        assertBlocks(17, 34);
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicas")
+    void itSettlesOnItsHourlyPoint(Path archive) throws Exception {
+        ReplicaPoint hourly = open(archive).getKept(0).getPoint();
+
+        assertThat(settle(hourly.getId())).startsWith("settled: " + hourly.getId() + " " + hourly.getCutWallMillis());
+        assertBlocks(17, 17);
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicas")
+    void theBlocksInItsJournalLeadFromOneToTheOther(Path archive) throws Exception {
+        String hourly = open(archive).getKept(0).getPoint().getTag();
+        disks.revert(List.of(DISK), hourly);
+
+        try (Batch batch = new Batch()) {
+            disks.device(ReplicaDisks.JOURNAL).read(batch.bytes(Batch.MOST_BYTES), Journal.BLOCKS_AT);
+            for (Batch.Entry entry : batch.entries()) {
+                entry.writeTo(disks.device(DISK));
+            }
+        }
+
+        assertBlocks(17, 34);
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicas")
+    void theOrderOfASenderIsRead(Path archive) throws Exception {
+        Releases.unpack(archive.resolveSibling("sender.tar.gz"), folder);
+        Replicate order = Replicate.parseFrom(Files.readAllBytes(folder.resolve("replication-1")));
+
+        assertThat(order.toString()).contains("payroll-disk0").doesNotContainPattern("(?m)^ *\\d+[: ]");
+        assertThat(order.getLinks(0).getPeer()).isEqualTo("west");
+    }
+
+    private JournalRecord open(Path archive) throws Exception {
+        Releases.unpack(archive, folder);
+        load(ReplicaDisks.JOURNAL);
+        Journal journal = new Journal(disks);
+        assertThat(journal.load()).isTrue();
+        String tag = journal.record().getKept(0).getPoint().getTag();
+        load(DISK, "-l", "snapshot.name=" + tag);
+        disks.takeSnapshot(DISK, tag);
+        load(DISK);
+        disks.names.clear();
+        disks.names.putAll(journal.record().getVolumesMap());
+        return journal.record();
+    }
+
+    /** The first 2 MiB of its volume, as QEMU reads them. */
+    private void load(String disk, String... options) throws IOException {
+        String script = "qemu-img convert -O raw " + String.join(" ", options) + " ledger-" + disk + "-* raw && truncate -s 2M raw";
+        var _ = Program.of("sh", "-c", script).in(folder).run();
+        disks.device(disk).write(ByteBuffer.wrap(Files.readAllBytes(folder.resolve("raw"))), 0);
+        Files.delete(folder.resolve("raw"));
+    }
+
+    private String settle(String point) throws IOException {
+        ReplicaWork work = ReplicaWork.newBuilder().setHome(2).setSettle(true).setPoint(point).build();
+        return new Replica(disks, work, () -> 0).settle(work);
+    }
+
+    private void assertBlocks(int first, int second) {
+        byte[] expected = new byte[3 * Batch.BLOCK];
+        Arrays.fill(expected, 0, Batch.BLOCK, (byte) first);
+        Arrays.fill(expected, Batch.BLOCK, 2 * Batch.BLOCK, (byte) second);
+        ByteBuffer found = ByteBuffer.allocate(expected.length);
+        disks.device(DISK).read(found, 0);
+        assertThat(Arrays.mismatch(found.array(), expected)).as("the first wrong byte").isEqualTo(-1);
+    }
+}

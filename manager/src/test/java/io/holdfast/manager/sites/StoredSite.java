@@ -1,0 +1,49 @@
+package io.holdfast.manager.sites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.manager.backups.VmDefinition;
+import io.holdfast.manager.store.Ledger;
+import io.holdfast.manager.store.SecretBox;
+import io.holdfast.protocol.peersite.Definition;
+import io.holdfast.protocol.peersite.PlanWord;
+import io.holdfast.protocol.peersite.SiteHello;
+import io.holdfast.protocol.peersite.SiteWord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** For tests outside this package: reads a site's records, and the messages of its only peer. */
+public record StoredSite(Ledger ledger, SecretBox box) {
+    private PeerSite peer() {
+        return SiteRecords.PEER.read(ledger).values().iterator().next();
+    }
+
+    public SiteWord word(String sealed) throws IOException {
+        return SiteWord.parseFrom(Pairing.bytes(peer().pairing().incoming(box, "word").open(sealed)));
+    }
+
+    public void assertPairedBy(String sealedHello) throws IOException {
+        Pairing pairing = peer().pairing();
+        SiteHello hello = SiteHello.parseFrom(Pairing.bytes(pairing.ofHello(box).open(sealedHello)));
+        assertThat(pairing.greetedBy(hello)).isEqualTo(pairing);
+    }
+
+    public void assertFollows(PlanWord primary) {
+        assertThat(SitePlan.heard(primary, peer().name(), peer().cluster()))
+                .usingRecursiveComparison()
+                .ignoringFields("definitions")
+                .isEqualTo(SiteRecords.PLAN.read(ledger).get(primary.getId()));
+    }
+
+    /** The names of the VMs whose settings the peer has sent. Throws if any can't be read. */
+    public List<String> definedVms() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Definitions.Kept kept : SiteRecords.DEFINITION.read(ledger).values()) {
+            Definition definition = Definition.parseFrom(Pairing.bytes(kept.content()));
+            VmDefinition _ = VmDefinition.ofReplica(definition.getVm(), definition.getJson());
+            names.add(definition.getVm().getVmName());
+        }
+        return names;
+    }
+}
