@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -307,7 +308,13 @@ class VmBackupTest extends BackupRig {
         StartVm start = StartVm.newBuilder().addDisks(overlay).addServed(served).build();
         shell("touch ../stalled; qemu-io -f raw -c 'write -q -P 7 5M 512' disk1");
         assertThat(start(start.toBuilder())).isEmpty();
+        appArmorAllowsTheBackupOf(overlay);
         write(0, "-P 7 5M 512");
+        // As release 0.3 leaves it: no link, and a server that dies under the new agent.
+        Path link = Overlays.socket(Overlays.key(overlay));
+        shell("cp -a $(realpath " + link + ") " + link + ".old && mv " + link + ".old " + link
+                + " && kill -KILL $(cat ../agent/run/served/" + Overlays.key(overlay) + "/nbd.pid)");
+        await().atMost(SOON).untilAsserted(() -> appArmorAllowsTheBackupOf(overlay));
         guestEnds();
         shell("mv ../repository ../away; rm -f /var/lib/libvirt/qemu/holdfast-backup-*");
         assertThat(start(start.toBuilder())).contains("backup can't be read");
@@ -315,7 +322,20 @@ class VmBackupTest extends BackupRig {
         assertThat(start(start.toBuilder())).isEmpty();
         done(begin(BackupWork.newBuilder().setAwaitCopy(served)));
         guestEnds();
-        shell("qemu-img compare -q -F raw new disk1 && ls ../agent/run/served");
+        shell("qemu-img compare -q -F raw new disk1 && ls ../agent/run/served && ls /run/libvirt/holdfast-served");
+    }
+
+    /** By the rules that libvirt writes for this domain alone. AppArmor judges the path behind all links. */
+    private void appArmorAllowsTheBackupOf(Disk overlay) throws Exception {
+        Path socket = Path.of(
+                host.run("realpath", Overlays.socket(Overlays.key(overlay)).toString())
+                        .strip());
+        String profile = host.run(
+                "sh", "-c", "virsh dumpxml $0 | /usr/lib/libvirt/virt-aa-helper --dryrun -r -u libvirt-$0 2>&1", VM);
+        assertThat(Pattern.compile("\"(.+)\" rwk?,").matcher(profile).results().map(rule -> rule.group(1)))
+                .as("a rule for %s in %s", socket, profile)
+                .anyMatch(rule ->
+                        socket.getFileSystem().getPathMatcher("glob:" + rule).matches(socket));
     }
 
     @Test

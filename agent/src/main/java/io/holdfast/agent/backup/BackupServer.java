@@ -2,7 +2,6 @@ package io.holdfast.agent.backup;
 
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.DiskTools;
-import io.holdfast.agent.vm.Overlays;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.ServedDisk;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,8 +29,8 @@ record BackupServer(Path folder, Path cache) {
     private static final int LIMIT_SECONDS = 120;
     private static final String MOUNT_PID_FILE = "mount.pid";
 
-    Path socket() {
-        return Overlays.socket(String.valueOf(folder.getFileName()));
+    ServedSocket socket() {
+        return new ServedSocket(String.valueOf(folder.getFileName()));
     }
 
     /** What it is to serve; empty: nothing. */
@@ -52,7 +50,7 @@ record BackupServer(Path folder, Path cache) {
 
     boolean runs() throws IOException {
         int programs = order().filter(ServedDisk::hasRemote).isPresent() ? 1 : 2;
-        return processes().size() == programs && Files.exists(socket());
+        return processes().size() == programs && Files.exists(socket().link());
     }
 
     /** Starts its programs anew. */
@@ -67,21 +65,17 @@ record BackupServer(Path folder, Path cache) {
     private void startRemote(ServedDisk order) throws IOException, InterruptedException {
         stop();
         try {
-            long size = RemoteServer.start(new Job(folder), socket(), order.getRemote());
+            Path bound = socket().prepare();
+            long size = RemoteServer.start(new Job(folder), bound, order.getRemote());
             if (size != order.getOverlay().getSizeBytes()) {
                 throw new IOException("the disk in vSphere has " + size + " bytes now, and its copy "
                         + order.getOverlay().getSizeBytes());
             }
-            giveSocketToQemu();
+            socket().publish(bound);
         } catch (IOException unusable) {
             stop();
             throw unusable;
         }
-    }
-
-    /** Libvirt has given that directory to QEMU's user. */
-    private void giveSocketToQemu() throws IOException {
-        Files.setOwner(socket(), Files.getOwner(Objects.requireNonNull(socket().getParent())));
     }
 
     /** The former programs stay as long as the repository does not answer. */
@@ -105,12 +99,13 @@ record BackupServer(Path folder, Path cache) {
                         .resolve(Catalogue.LAYER_FILE));
             }
             String image = LayerMap.write(folder, layers, entry.sizeOf(order.getDiskId()));
+            Path bound = socket().prepare();
             DiskServer.listen(
                     job,
                     Datastore.getDefaultInstance(),
-                    socket(),
+                    bound,
                     List.of("setsid", "qemu-nbd", "--read-only", "--persistent", "--shared=4", image));
-            giveSocketToQemu();
+            socket().publish(bound);
             job.check();
             job.finish(BackupProgress.newBuilder());
         } catch (IOException e) {
@@ -163,7 +158,7 @@ record BackupServer(Path folder, Path cache) {
                 "-c",
                 "umount --lazy --no-canonicalize \"$0\"; rm -rf --one-file-system \"$0\"",
                 mountPoint().toString()));
-        Files.deleteIfExists(socket());
+        socket().remove();
         Files.deleteIfExists(folder.resolve("map"));
     }
 

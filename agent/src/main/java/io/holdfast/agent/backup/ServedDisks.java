@@ -2,6 +2,7 @@ package io.holdfast.agent.backup;
 
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.system.Program;
+import io.holdfast.agent.vm.DomainNames;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
@@ -89,14 +90,16 @@ final class ServedDisks {
     /** Proves that the backup can be served, and marks the empty draft as its overlay. */
     void prepare(BackupWork work, String draft) throws IOException, InterruptedException {
         RestoreDisk asked = work.getRestore();
-        serve(ServedDisk.newBuilder()
-                .setOverlay(Disk.newBuilder()
-                        .setDatastoreId(asked.getDatastore().getDatastoreId())
-                        .setVolume(asked.getFile()))
-                .setRepository(work.getRepository())
-                .setBackupId(asked.getBackupId())
-                .setDiskId(asked.getDiskId())
-                .build());
+        serve(
+                ServedDisk.newBuilder()
+                        .setOverlay(Disk.newBuilder()
+                                .setDatastoreId(asked.getDatastore().getDatastoreId())
+                                .setVolume(asked.getFile()))
+                        .setRepository(work.getRepository())
+                        .setBackupId(asked.getBackupId())
+                        .setDiskId(asked.getDiskId())
+                        .build(),
+                null);
         mark(draft);
     }
 
@@ -118,7 +121,7 @@ final class ServedDisks {
         try {
             for (ServedDisk order : start.getServedList()) {
                 if (vms.localRuns().find(start.getVmId()).isEmpty()) {
-                    serve(order);
+                    serve(order, DomainNames.domain(start.getVmName(), DomainXml.uuid(start.getVmId())));
                 }
             }
             return null;
@@ -137,7 +140,8 @@ final class ServedDisks {
         }
     }
 
-    private void serve(ServedDisk order) throws IOException, InterruptedException {
+    /** @param domain that is about to start on it; null: none */
+    private void serve(ServedDisk order, @Nullable String domain) throws IOException, InterruptedException {
         if (!order.hasRepository() && !order.hasRemote()) {
             throw new IOException("the manager can't read the password; its log says why");
         }
@@ -152,8 +156,11 @@ final class ServedDisks {
             if (!order.getVmId().isEmpty() || server.order().isEmpty()) {
                 take(server, order);
             }
-            if (!server.runs()) {
+            if (!server.runs() || (domain != null && server.socket().ofFormerRelease())) {
                 server.start(order);
+            }
+            if (domain != null) {
+                server.socket().allow(domain);
             }
             copy.keptUntilNanos = System.nanoTime() + WAITS_FOR_RUN_NANOS;
             copy.movedNanos = System.nanoTime();
@@ -231,7 +238,11 @@ final class ServedDisks {
             }
         } else if (run.get().phase() != LocalRun.Phase.STARTING) {
             if (needs(run.get().uuid(), server)) {
-                follow(server, order.get(), copy);
+                follow(
+                        server,
+                        order.get(),
+                        copy,
+                        DomainNames.domain(run.get().name(), run.get().uuid()));
             } else {
                 server.remove();
             }
@@ -240,7 +251,7 @@ final class ServedDisks {
 
     /** QEMU lets go of the backup when it has copied the last block. */
     private boolean needs(String uuid, BackupServer server) throws Hypervisor.Failure {
-        return vms.hypervisor().liveXml(uuid).contains(server.socket().toString());
+        return vms.hypervisor().liveXml(uuid).contains(server.socket().link().toString());
     }
 
     private static void restart(BackupServer server, ServedDisk order, Copy copy)
@@ -249,12 +260,13 @@ final class ServedDisks {
         copy.tries = 0;
     }
 
-    private void follow(BackupServer server, ServedDisk order, Copy copy)
+    private void follow(BackupServer server, ServedDisk order, Copy copy, String domain)
             throws IOException, Hypervisor.Failure, InterruptedException {
         // First, because QEMU may wait for the server, and virsh for QEMU.
         if (!server.runs()) {
             restart(server, order, copy);
         }
+        server.socket().allow(domain);
         String uuid = DomainXml.uuid(order.getVmId());
         String file = file(order).toString();
         String job = virsh.run("blockjob", uuid, file, "--raw");
@@ -280,6 +292,7 @@ final class ServedDisks {
             if (copy.tries >= 2 * TRIES_TO_CONNECT) {
                 // After a prune, only a new mount finds the data.
                 restart(server, order, copy);
+                server.socket().allow(domain);
             }
             pull(uuid, file, copy);
         }

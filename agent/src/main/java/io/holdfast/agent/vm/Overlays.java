@@ -37,7 +37,7 @@ public final class Overlays {
                 .toString();
     }
 
-    /** Where this host serves the backup under the overlay with this key. */
+    /** Where QEMU finds the backup under the overlay with this key. */
     public static Path socket(String key) {
         return SOCKETS.resolve("holdfast-backup-" + key + ".sock");
     }
