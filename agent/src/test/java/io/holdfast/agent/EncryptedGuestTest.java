@@ -278,7 +278,15 @@ class EncryptedGuestTest {
                 one,
                 Command.newBuilder()
                         .setCopyVolume(copy(shared).setSourceVolume("disk.img").setShared(true)));
-        done(one, Command.newBuilder().setStartVm(vm(one, 6, shared).clearHardware()));
+        two.manager().sendKey(KEY, SECRET);
+        done(
+                one,
+                Command.newBuilder()
+                        .setStartVm(vm(one, 6, shared)
+                                .setHardware(Hardware.newBuilder().setDevices(scsi()))));
+        assertThat(one.host().run("virsh", "dumpxml", VM))
+                .as("Debian 13 refuses it")
+                .doesNotContain("<shareable/>");
         done(
                 two,
                 Command.newBuilder()
@@ -286,8 +294,31 @@ class EncryptedGuestTest {
                                 .clearHardware()
                                 .setVmId("partner")
                                 .setOwnershipIndex(1)));
+        plugsAgainOrSaysHow(shared);
         kill(one, 6);
         awaitWrites(shared);
+    }
+
+    /** While the partner writes to it. */
+    private void plugsAgainOrSaysHow(Disk shared) throws Exception {
+        done(
+                one,
+                Command.newBuilder()
+                        .setUnplugDevice(
+                                UnplugDevice.newBuilder().setVmId(VM).setRun(6).setDisk(shared)));
+        Command.Builder plug = Command.newBuilder()
+                .setPlugDevice(PlugDevice.newBuilder()
+                        .setVmId(VM)
+                        .setRun(6)
+                        .setDevices(scsi())
+                        .setDisk(shared));
+        if (one.host().run("virsh", "--version").startsWith("9.")) {
+            done(one, plug);
+        } else {
+            CommandResult refused = one.ask(plug);
+            assertThat(refused.getOutcome()).isEqualTo(Outcome.REFUSED);
+            assertThat(refused.getMessage()).contains("stop it, and add the disk then");
+        }
     }
 
     private static void awaitNoWorkingCopy(MigrationSide side) {

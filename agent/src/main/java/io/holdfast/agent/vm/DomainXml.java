@@ -124,6 +124,7 @@ public final class DomainXml {
                 .add(element("on_reboot").text("restart"))
                 .add(element("on_crash").text("destroy"))
                 .add(devices(start, name, layout, io, environment))
+                .add(SharedDiskXml.overrides(FirmwareVolume.guestDisks(start.getDisksList()), layout))
                 .toString();
     }
 
@@ -221,7 +222,7 @@ public final class DomainXml {
                         Overlays.backingStore(disk),
                         slot.xml(disk),
                         io.diskLimits().onlyIf(!lun))
-                .add(element("shareable").onlyIf(Sharing.shared(disk)))
+                .add(SharedDiskXml.mark(disk, slot))
                 .add(element("readonly").onlyIf(disk.getReadOnly()));
     }
 

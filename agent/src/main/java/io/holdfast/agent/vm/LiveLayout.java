@@ -136,7 +136,7 @@ public final class LiveLayout {
      */
     private static List<String> names(Element disk, Collection<Datastore> datastores) {
         List<Element> serial = Dom.elements(disk, "serial");
-        if (!serial.isEmpty() && Dom.elements(disk, "shareable").isEmpty()) {
+        if (!serial.isEmpty() && !SharedDiskXml.marked(disk)) {
             return List.of(serial.getFirst().getTextContent());
         }
         Element source = Dom.elements(disk, "source").getFirst();

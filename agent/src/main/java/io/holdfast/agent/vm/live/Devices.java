@@ -11,6 +11,7 @@ import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.agent.vm.OpenDisks;
+import io.holdfast.agent.vm.SharedDiskXml;
 import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.agent.vm.tuning.IoXml;
@@ -139,6 +140,7 @@ public final class Devices {
             IoXml io = IoXml.plugged(new LiveShape(live), plug.getLimits());
             Xml device = plug.hasDisk()
                     ? DomainXml.disk(plug.getDisk(), freeSlot(live, plug), io, run.member(), environment)
+                            .add(SharedDiskXml.plugged(plug.getDisk(), source(plug.getDisk(), environment)))
                     : DomainXml.nic(plug.getNic(), plug.getDevices(), io, environment);
             boolean onPci = !plug.hasDisk() || plug.getDevices().getDiskBus() == DiskBus.VIRTIO_BLK;
             Xml address =
@@ -150,7 +152,7 @@ public final class Devices {
         } catch (Hypervisor.Failure e) {
             return e.outcomeUnknown()
                     ? Results.failed(id, String.valueOf(e.getMessage()))
-                    : notPlugged(id, String.valueOf(e.getMessage()));
+                    : notPlugged(id, SharedDiskXml.explained(plug.getDisk(), String.valueOf(e.getMessage())));
         } catch (IOException | IllegalArgumentException e) {
             return notPlugged(id, String.valueOf(e.getMessage()));
         } finally {
