@@ -41,6 +41,7 @@ import io.holdfast.protocol.lease.PlaneView;
 import io.holdfast.protocol.lease.SlotRun;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -276,6 +277,32 @@ class SnapshotTest {
         manager.ask(off(SnapshotAction.SNAPSHOT_DELETE, "a2"), SOON);
         ended();
         assertThat(snapshots()).isEmpty();
+    }
+
+    /** QEMU collects such discards in a time that grows with the square of their number. */
+    @Test
+    void deletionUnderAGuestDiscardsNothingAndTheGuestUsesTheRoomAgain() throws Exception {
+        Path file = store.resolve(FILES.getFirst());
+        guestRuns();
+        write('R');
+        live(SnapshotAction.SNAPSHOT_CREATE, "d1");
+        write(2);
+        live(SnapshotAction.SNAPSHOT_DELETE, "d1");
+        long kept = Files.readString(file, StandardCharsets.ISO_8859_1)
+                .chars()
+                .filter(each -> each == 'R')
+                .count();
+        long length = Files.size(file);
+        live(SnapshotAction.SNAPSHOT_CREATE, "d2");
+        write(3);
+        live(SnapshotAction.SNAPSHOT_DELETE, "d2");
+        host.run("virsh", "suspend", VM); // Flushes, so that the kill leaves whole files to the other tests.
+        String disks = host.run("virsh", "qemu-monitor-command", VM, "--hmp", "info block");
+        guestEnds();
+
+        assertThat(kept).isGreaterThanOrEqualTo(1 << 20);
+        assertThat(Files.size(file)).isLessThan(length + (1 << 19));
+        assertThat(disks).contains("writeback, direct");
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.storage.Abilities;
+import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.san.VolumeGroup;
 import io.holdfast.agent.vm.DiskWork;
@@ -56,9 +57,7 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
             options.addProperty("read-only", disk.getReadOnly());
             options.addProperty("discard", driver(disk).abilities().discards() ? "unmap" : "ignore");
             if (qcow2(disk)) {
-                // A hole that a killed receiver punches into a file could erase what the next one has written there.
-                options.addProperty(
-                        "pass-discard-snapshot", driver(disk).abilities().discards());
+                options.addProperty(Qcow2.SNAPSHOT_DISCARDS, false);
                 options.addProperty("cache-size", MetadataCache.bytes(disk.getSizeBytes()));
             }
             daemon.add(node(disk.getDiskId()), options, driver(disk));

@@ -8,6 +8,12 @@ import java.nio.file.Path;
 
 /** QCOW2 in a file or on a device. */
 public final class Qcow2 {
+    /**
+     * QEMU's option to discard the clusters that a deletion or a revert of a snapshot frees. It must be off: the time
+     * grows with the square of their number, and a late hole in a file could erase what the next run has written.
+     */
+    public static final String SNAPSHOT_DISCARDS = "pass-discard-snapshot";
+
     /** "QFI" and 0xfb: how a QCOW2 file begins (docs/interop/qcow2.txt of QEMU). */
     private static final int MAGIC = 0x514649fb;
 

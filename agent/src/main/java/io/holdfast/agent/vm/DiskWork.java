@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Program;
@@ -119,10 +120,13 @@ public final class DiskWork {
         return Drivers.of(disk.getDatastoreId(), datastores).runImage(disk, datastores.values());
     }
 
-    /** Without the cache, a snapshot of a used disk takes minutes. */
+    /** Without the cache, or with discards, the work on a snapshot of a used disk takes minutes. */
     static String cached(Disk disk, String image) {
         return image.contains("\"driver\":\"qcow2\"")
-                ? image.replaceFirst("\\{", "{\"cache-size\":" + MetadataCache.bytes(disk.getSizeBytes()) + ",")
+                ? image.replaceFirst(
+                        "\\{",
+                        "{\"cache-size\":" + MetadataCache.bytes(disk.getSizeBytes()) + ",\"" + Qcow2.SNAPSHOT_DISCARDS
+                                + "\":false,")
                 : image;
     }
 

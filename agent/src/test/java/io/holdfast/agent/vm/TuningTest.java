@@ -242,7 +242,7 @@ class TuningTest {
 
         assertThat(defined(xml(false, false))).contains("<max_size unit='bytes'>" + 64 * MIB + "<");
         assertThat(DiskWork.cached(start.getDisks(0), DiskWork.image(start.getDisks(0), Map.of("store", STORE))))
-                .startsWith("json:{\"cache-size\":" + 64 * MIB + ",");
+                .startsWith("json:{\"cache-size\":" + 64 * MIB + ",\"pass-discard-snapshot\":false,");
     }
 
     @Test

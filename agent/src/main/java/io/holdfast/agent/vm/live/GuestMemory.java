@@ -259,6 +259,9 @@ public final class GuestMemory {
                 .findFirst()
                 .orElseThrow(() -> new IOException("no disk holds it"));
         Inside saved = Objects.requireNonNull(memory.snapshots().get(tag));
+        for (Node node : nodes) {
+            snapshots.stopDiscards(run.uuid(), node);
+        }
         jobs.run("snapshot-load", run, tag, memory, nodes);
         if (snapshots.running(run.vmId(), run.run()) == null
                 || !parts.journal().enter(run.vmId(), run.run(), RunJournal.Phase.RUNNING)) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.DomainXml;
@@ -33,12 +34,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes and deletes snapshots while the guest runs, by its own QEMU: so they end with it, and are fenced with it. QEMU
  * holds the writes to all disks back until the last one has its snapshot, or none has one.
  */
 public final class LiveSnapshots {
+    private static final Logger LOG = LoggerFactory.getLogger(LiveSnapshots.class);
+
     /**
      * Clusters of a disk. QEMU holds the guest's writes back while it goes through their table: measured were 0.1 s for
      * 327,680 and 1.4 s for 3,276,800, and minutes for 16,777,216, which no longer fit into QEMU's memory for them.
@@ -219,7 +224,7 @@ public final class LiveSnapshots {
     }
 
     /** A disk as QEMU calls it. */
-    record Node(String name, String file, long sizeBytes, long clusters, Map<String, Inside> snapshots) {
+    record Node(String name, String file, boolean qcow2, long sizeBytes, long clusters, Map<String, Inside> snapshots) {
         boolean tooLarge() {
             return clusters > MOST_CLUSTERS;
         }
@@ -288,12 +293,31 @@ public final class LiveSnapshots {
             if (!node.snapshots().containsKey(tag)) {
                 continue;
             }
+            stopDiscards(uuid, node);
             String error = error(ask(uuid, "blockdev-snapshot-delete-internal-sync", snapshot(node, tag)));
             if (!error.isEmpty()) {
                 return Results.failed(id, error);
             }
         }
         return Results.done(id);
+    }
+
+    /**
+     * Switches {@link Qcow2#SNAPSHOT_DISCARDS} off, for which libvirt has no setting. This command keeps the node's
+     * other options, whoever has opened it; blockdev-reopen would reset each one that it is not given.
+     */
+    void stopDiscards(String uuid, Node node) throws Hypervisor.Failure {
+        if (!node.qcow2()) {
+            return;
+        }
+        JsonObject reopen = new JsonObject();
+        reopen.addProperty(
+                "command-line", "qemu-io " + node.name() + " \"reopen -o " + Qcow2.SNAPSHOT_DISCARDS + "=off\"");
+        JsonObject answer = ask(uuid, "human-monitor-command", reopen);
+        String problem = answer.has("return") ? answer.get("return").getAsString() : error(answer);
+        if (!problem.isBlank()) {
+            LOG.warn("the guest of {} may wait long for the work on its snapshot: {}", node.file(), problem.strip());
+        }
     }
 
     private static JsonObject snapshot(Node node, String tag) {
@@ -328,6 +352,7 @@ public final class LiveSnapshots {
                 return new Node(
                         inserted.get("node-name").getAsString(),
                         file,
+                        inserted.get("drv").getAsString().equals("qcow2"),
                         size,
                         cluster == null ? 0 : size / cluster.getAsLong(),
                         snapshots(image));
