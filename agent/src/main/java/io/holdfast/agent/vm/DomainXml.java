@@ -6,6 +6,7 @@ import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.PrivateFiles;
+import io.holdfast.agent.storage.SharedDiskXml;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.storage.drivers.Drivers;
@@ -124,7 +125,7 @@ public final class DomainXml {
                 .add(element("on_reboot").text("restart"))
                 .add(element("on_crash").text("destroy"))
                 .add(devices(start, name, layout, io, environment))
-                .add(SharedDiskXml.overrides(FirmwareVolume.guestDisks(start.getDisksList()), layout))
+                .add(overrides(start, layout))
                 .toString();
     }
 
@@ -191,6 +192,12 @@ public final class DomainXml {
         return xml;
     }
 
+    private static Xml overrides(StartVm start, LayoutXml layout) {
+        List<Disk> disks = FirmwareVolume.guestDisks(start.getDisksList());
+        return SharedDiskXml.overrides(
+                disks, i -> layout.diskSlot(disks.get(i), i).target());
+    }
+
     /** One disk. */
     public static Xml disk(Disk disk, DiskSlot slot, Environment environment) {
         return disk(disk, slot, IoXml.PLAIN, Sharing.shared(disk), environment);
@@ -222,7 +229,7 @@ public final class DomainXml {
                         Overlays.backingStore(disk),
                         slot.xml(disk),
                         io.diskLimits().onlyIf(!lun))
-                .add(SharedDiskXml.mark(disk, slot))
+                .add(SharedDiskXml.mark(disk, slot.target()))
                 .add(element("readonly").onlyIf(disk.getReadOnly()));
     }
 

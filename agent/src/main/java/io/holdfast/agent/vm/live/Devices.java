@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm.live;
 
 import io.holdfast.agent.result.Results;
+import io.holdfast.agent.storage.SharedDiskXml;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.vm.DiskSlot;
 import io.holdfast.agent.vm.DomainXml;
@@ -11,7 +12,6 @@ import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.agent.vm.OpenDisks;
-import io.holdfast.agent.vm.SharedDiskXml;
 import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.agent.vm.tuning.IoXml;

@@ -1,13 +1,13 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.storage;
 
 import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.encryption.Encryption;
-import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.xml.Dom;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Disk;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.w3c.dom.Element;
 
@@ -26,20 +26,20 @@ public final class SharedDiskXml {
     }
 
     /** For the disk's element. */
-    static Xml mark(Disk disk, DiskSlot slot) {
+    public static Xml mark(Disk disk, String target) {
         return encrypted(disk)
-                ? element("alias").with("name", ALIAS + slot.target())
+                ? element("alias").with("name", ALIAS + target)
                 : element("shareable").onlyIf(Sharing.shared(disk));
     }
 
-    static boolean marked(Element disk) {
+    public static boolean marked(Element disk) {
         return !Dom.elements(disk, "shareable").isEmpty()
                 || Dom.elements(disk, "alias").stream()
                         .anyMatch(alias -> alias.getAttribute("name").startsWith(ALIAS));
     }
 
     /** For the element of a domain that starts with these disks. */
-    static Xml overrides(List<Disk> disks, LayoutXml layout) {
+    public static Xml overrides(List<Disk> disks, IntFunction<String> targetAt) {
         Xml shares = element("qemu:property")
                 .with("name", "share-rw")
                 .with("type", "bool")
@@ -47,7 +47,7 @@ public final class SharedDiskXml {
         Xml[] devices = IntStream.range(0, disks.size())
                 .filter(i -> encrypted(disks.get(i)))
                 .mapToObj(i -> element("qemu:device")
-                        .with("alias", ALIAS + layout.diskSlot(disks.get(i), i).target())
+                        .with("alias", ALIAS + targetAt.apply(i))
                         .add(element("qemu:frontend").add(shares)))
                 .toArray(Xml[]::new);
         return element("qemu:override")
