@@ -17,9 +17,16 @@ if [ -e "$dir/cpu-group" ]; then
   controllers='"cpu"'
 fi
 mount -t sysfs sysfs /sys
-mkdir -p "$dir"/etc{,.work} "$dir"/var{,.work} "$dir/cache"
-mount -t overlay overlay -o "lowerdir=/etc,upperdir=$dir/etc,workdir=$dir/etc.work" /etc
-mount -t overlay overlay -o "lowerdir=/var,upperdir=$dir/var,workdir=$dir/var.work" /var
+mkdir -p "$dir/cache"
+if [ -n "${HOLDFAST_TEST_QEMU_USER:-}" ]; then
+  # Under host-jvm these folders are mounts, which an overlay would hide.
+  home=$(readlink -f "$(dirname "$0")/../../../..")
+  bash "$home/lab/src/main/resources/io/holdfast/lab/host/use-system.sh" / "$dir" "$home" "${JAVA_HOME:-/}" "${HOME:-/root}" /var/tmp
+else
+  mkdir -p "$dir"/etc{,.work} "$dir"/var{,.work}
+  mount -t overlay overlay -o "lowerdir=/etc,upperdir=$dir/etc,workdir=$dir/etc.work" /etc
+  mount -t overlay overlay -o "lowerdir=/var,upperdir=$dir/var,workdir=$dir/var.work" /var
+fi
 mount -t tmpfs tmpfs /run
 mkdir -p /run/lock /run/libvirt /run/netns /var/cache/libvirt /var/log/libvirt/qemu /etc/libvirt/qemu
 mount --bind "$dir/cache" /var/cache/libvirt
@@ -30,11 +37,20 @@ auth_unix_ro = "none"
 log_outputs = "2:file:/var/log/libvirt/libvirtd.log"
 host_uuid = "0c9a4a9e-1f0e-4d7b-8f57-3a1b5c6d7e0${n:-0}"
 X
+user=${HOLDFAST_TEST_QEMU_USER:-root} ownership=0
+if [ "$user" != root ]; then
+  ownership=1
+  # JUnit's temporary folders let only their owner in.
+  [[ ! $dir =~ ^.*/junit[-0-9]+ ]] || chmod a+x "${BASH_REMATCH[0]}"
+  # The group kvm has another number on each system.
+  [ ! -e /dev/kvm ] || { cp -a /dev/kvm /run/kvm && chown "$user" /run/kvm && mount --bind /run/kvm /dev/kvm; }
+fi
 cat >/etc/libvirt/qemu.conf <<X
-user = "root"
-group = "root"
-dynamic_ownership = 0
+user = "$user"
+group = "$user"
+dynamic_ownership = $ownership
 remember_owner = 0
+max_core = 0
 security_driver = "none"
 namespaces = []
 cgroup_controllers = [$controllers]

@@ -251,6 +251,6 @@ class TuningTest {
 
         assertThat(defined(xml(false, false)))
                 .containsPattern(
-                        "<nvram type='file'>\\s*<source file='/srv/[^']*'>\\s*<seclabel model='dac' relabel='no'/>");
+                        "<nvram [^>]*type='file'[^>]*>\\s*<source file='/srv/[^']*'>\\s*<seclabel model='dac' relabel='no'/>");
     }
 }
