@@ -72,7 +72,7 @@ final class Arm64Story {
                 try (Progress progress = new Progress(Terminal.standard())) {
                     Cluster.step(progress, "packages", _ -> Arm64Host.make(Programs.here()));
                 }
-                return Instance.launch(keep, false);
+                return Instance.launch(keep, false, HostPrograms.OF_MACHINE);
             }
             Map<String, Object> figures = new LinkedHashMap<>(Map.of("passed", false));
             Lab lab = new Lab(new LabOptions(2, 1, false, LabOptions.DEFAULT_PROFILE));

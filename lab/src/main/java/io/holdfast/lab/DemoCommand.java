@@ -46,7 +46,7 @@ final class DemoCommand implements Callable<Integer> {
         file.ifPresent(DemoCommand::checkWritable);
         return LabLauncher.inside()
                 ? new Demo(options, call, once, file, Terminal.standard()).run(fault == null)
-                : Instance.launch(size.keep, options.pair());
+                : Instance.launch(size.keep, options.pair(), HostPrograms.OF_MACHINE);
     }
 
     private static void checkHost(Fault.Call call, LabOptions options) {

@@ -21,7 +21,8 @@ final class GuestFenceBench implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!LabLauncher.inside()) {
-            return Instance.launch(false, false);
+            // Pacemaker is among this machine's packages only.
+            return Instance.launch(false, false, HostPrograms.OF_MACHINE);
         }
         Terminal terminal = Terminal.standard();
         Session session = Session.begin(new LabOptions(3, 1, true, LabOptions.DEFAULT_PROFILE).forPeople(), terminal);

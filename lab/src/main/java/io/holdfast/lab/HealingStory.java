@@ -35,7 +35,8 @@ final class HealingStory implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!LabLauncher.inside()) {
-            return Instance.launch(keep, true);
+            // Hosts become management nodes, so they need the same MariaDB as those.
+            return Instance.launch(keep, true, HostPrograms.OF_MACHINE);
         }
         Session session = Session.begin(
                 new Lab(new LabOptions(3, 3, true, LabOptions.DEFAULT_PROFILE), EnabledPair::new), Terminal.standard());

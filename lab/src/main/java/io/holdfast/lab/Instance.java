@@ -45,6 +45,11 @@ final class Instance {
      * @throws LabException when the machine lacks something, saying what and what to do
      */
     static int launch(boolean keep, boolean pair) {
+        return launch(keep, pair, HostPrograms.OF_RELEASE);
+    }
+
+    /** The same, with these programs in its hosts. */
+    static int launch(boolean keep, boolean pair, HostPrograms hosts) {
         Preflight.check(pair);
         Programs programs = Programs.here();
         removeStale();
@@ -54,6 +59,7 @@ final class Instance {
             Path guest = prepareGuest(programs);
             Files.createDirectories(folder);
             Files.writeString(folder.resolve(HOME), programs.home().toString());
+            hosts.prepare(programs, paths);
             LabHost.copy(guest, paths.guest());
             installScript(paths, "lab-init.sh");
             ServerSocketChannel port = listen();

@@ -49,7 +49,7 @@ final class KvmStory implements Callable<Integer> {
                 Files.deleteIfExists(file.get());
             }
             make(systems);
-            return Instance.launch(keep, false);
+            return Instance.launch(keep, false, HostPrograms.OF_MACHINE);
         }
         KvmEvidence.Result result;
         try (KvmCluster cluster = new KvmCluster(systems);

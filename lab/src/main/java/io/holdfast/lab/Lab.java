@@ -18,6 +18,7 @@ public final class Lab {
     private static final List<String> SCRIPTS = List.of(
             "host-init.sh",
             "host-boot.sh",
+            "use-system.sh",
             "own-cgroup.sh",
             "keep-alive.sh",
             "storage-init.sh",
@@ -122,7 +123,8 @@ public final class Lab {
 
     /** From their next power-on on, hosts start their agents by this command. */
     void agents(List<String> command) {
-        LabHost.write(paths.bin().resolve("programs"), "AGENT=(" + Programs.quoted(command) + ")\n");
+        List<String> folders = List.of(programs.home().toString(), System.getProperty("java.home"));
+        LabHost.write(paths.bin().resolve("programs"), "AGENT=(" + Programs.quoted(command) + ")\nFOLDERS=(" + Programs.quoted(folders) + ")\n");
     }
 
     /** How programs are started. */
@@ -134,7 +136,7 @@ public final class Lab {
 
     /** The first host finds out what QEMU can do (seconds); the others, and every later lab, are given the answer. */
     void bootHosts(List<LabHost> hosts) {
-        Path known = programs.home().resolve(".tools/lab/capabilities");
+        Path known = HostPrograms.capabilities(programs, paths);
         hosts.forEach(host -> host.warm(known));
         if (Files.isDirectory(known)) {
             boot(hosts);

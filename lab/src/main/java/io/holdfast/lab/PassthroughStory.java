@@ -82,7 +82,7 @@ final class PassthroughStory {
                 try (Progress progress = new Progress(Terminal.standard())) {
                     Cluster.step(progress, "host image", _ -> PassthroughHosts.make(Programs.here()));
                 }
-                return Instance.launch(keep, false);
+                return Instance.launch(keep, false, HostPrograms.OF_MACHINE);
             }
             Map<String, Object> figures = new LinkedHashMap<>(Map.of("passed", false));
             try (KvmCluster cluster = new KvmCluster(List.of());

@@ -36,7 +36,8 @@ final class PeersBench implements Callable<Integer> {
         }
         Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
         file.ifPresent(DemoCommand::checkWritable);
-        return LabLauncher.inside() ? measure(file, Terminal.standard()) : Instance.launch(false, false);
+        // Pacemaker is among this machine's packages only.
+        return LabLauncher.inside() ? measure(file, Terminal.standard()) : Instance.launch(false, false, HostPrograms.OF_MACHINE);
     }
 
     private int measure(Optional<Path> file, Terminal terminal) {

@@ -2,6 +2,7 @@
 # host-init.sh N: first process of lab host N at power-on: private mounts, then busybox init.
 # Everything of the machine that a hypervisor writes to is replaced by the host's own: /etc and /var by overlays, libvirt's
 # folders by empty ones (no domain of the machine may show up here), /run, /dev and /tmp by fresh ones.
+# If the file /run/lab/bin/system names a Debian, the host has its programs, and runs QEMU as that Debian does.
 set -e
 n=$1 H=/run/lab/hosts/host$1
 [ "${2:-}" = inside ] || exec bash /run/lab/bin/own-cgroup.sh "$H/groups" bash "$0" "$n" inside
@@ -11,7 +12,13 @@ mount -t sysfs sysfs /sys
 # The lease keeper parks guests with its freezer. This group has no controllers, so libvirt leaves it alone.
 mount -t cgroup2 none /sys/fs/cgroup
 mkdir -p "$H"/{etc,etc.work,var,var.work,libvirt/{etc,lib,cache,log/qemu},fresh}
-if ! mount -t overlay overlay -o "lowerdir=/etc,upperdir=$H/etc,workdir=$H/etc.work" /etc 2>/dev/null; then
+system=
+if [ -e /run/lab/bin/system ]; then
+  system=$(</run/lab/bin/system)
+  # shellcheck source=/dev/null
+  . /run/lab/bin/programs
+  bash /run/lab/bin/use-system.sh "$system" "$H" "${FOLDERS[@]}"
+elif ! mount -t overlay overlay -o "lowerdir=/etc,upperdir=$H/etc,workdir=$H/etc.work" /etc 2>/dev/null; then
   # The lab's folder lies on a file system that can't carry an overlay (a container's own): memory does, and the host forgets at power-off what it wrote.
   mount -t tmpfs tmpfs "$H/fresh" && mkdir "$H"/fresh/{e,ew,v,vw}
   mount -t overlay overlay -o "lowerdir=/etc,upperdir=$H/fresh/e,workdir=$H/fresh/ew" /etc
@@ -37,6 +44,12 @@ mount -t tmpfs -o mode=755 tmpfs "$dev"
 mkdir -p "$dev"/{pts,shm,net}
 for node in null zero full random urandom tty kvm fuse net/tun; do
   [ -e /dev/$node ] || continue
+  if [ -n "$system" ]; then
+    # Nodes of its own, since libvirt copies them for each QEMU and changes their owners.
+    cp -a /dev/$node "$dev/$node"
+    [ $node != kvm ] || { chgrp kvm "$dev/kvm" && chmod 660 "$dev/kvm"; }
+    continue
+  fi
   : >"$dev/$node"
   mount --bind /dev/$node "$dev/$node"
 done
@@ -47,6 +60,8 @@ mount --bind "$H/watchdog" "$dev/watchdog"
 ln -s "$H/ipmi" "$dev/ipmi0"
 mount -t devpts -o newinstance,ptmxmode=0666 devpts "$dev/pts"
 mount -t tmpfs tmpfs "$dev/shm"
+# Libvirt expects to find each mount that the kernel lists below /dev.
+[ -z "$system" ] || umount -n --lazy /dev
 mount -n --move "$dev" /dev
 
 hostname "host$n"
@@ -72,6 +87,12 @@ security_driver = "none"
 namespaces = []
 cgroup_controllers = []
 X
+if [ -n "$system" ]; then
+  # docs/decisions/lab-hosts.md says why these differ from Debian's.
+  printf '%s\n' 'security_driver = "none"' 'cgroup_controllers = []' 'remember_owner = 0' 'max_core = 0' >/etc/libvirt/qemu.conf
+  # As systemd does: later mounts reach the namespace of each QEMU.
+  mount --make-rshared /
+fi
 # tini reaps each QEMU at once, as systemd does. Busybox sleeps for a second after each process that it has reaped, and
 # libvirt and the agent wait until a QEMU is gone.
 cat >/etc/inittab <<X
