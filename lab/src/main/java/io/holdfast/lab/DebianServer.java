@@ -54,6 +54,11 @@ final class DebianServer {
 
     /** @param layers what is on its disk at first: folders as overlayfs takes them, the upper one first */
     DebianServer(int number, String layers, LabPaths paths, Fabric fabric) {
+        this(number, layers, paths, fabric, LabOptions.DEFAULT_PROFILE);
+    }
+
+    /** @param profile the lease profile whose time its watchdog keeps */
+    DebianServer(int number, String layers, LabPaths paths, Fabric fabric, String profile) {
         this.number = number;
         this.layers = layers;
         this.paths = paths;
@@ -61,7 +66,7 @@ final class DebianServer {
         this.bmc = new BmcSimulator(number, paths, fabric);
         writePower(false);
         this.watchdog = new WatchdogTimer(
-                folder().resolve("watchdog"), LabOptions.watchdogMillis(LabOptions.DEFAULT_PROFILE), () -> {
+                folder().resolve("watchdog"), LabOptions.watchdogMillis(profile), () -> {
                     powerCut();
                     powerOn();
                 });

@@ -89,8 +89,25 @@ final class InstallationCommand implements Callable<Integer> {
     @Option(names = "--prepare", description = "only make the packages and the clean system; start no server")
     boolean prepare;
 
+    @Option(names = "--walk", description = "instead, use each feature once on one server with NFS and AppArmor")
+    boolean walk;
+
+    private int walk() {
+        if (!release.equals("trixie") || page != null || packages != null || update || !then.isEmpty() || from != null) {
+            throw new LabException("--walk builds a fixed server; leave out all options but --json, --keep and --prepare");
+        }
+        if (LabLauncher.inside()) {
+            return InstalledWalk.run(json);
+        }
+        InstalledWalk.prepare();
+        return prepare ? 0 : Instance.launch(keep, false);
+    }
+
     @Override
     public Integer call() {
+        if (walk) {
+            return walk();
+        }
         if (!List.of("trixie", "bookworm").contains(release)) {
             throw new LabException("--release " + release + ": trixie or bookworm");
         }

@@ -72,7 +72,7 @@ final class ReferenceCluster {
         }
     }
 
-    private static Path base(Programs programs) {
+    static Path base(Programs programs) {
         return programs.home().resolve(".tools/lab/debian/trixie-setups");
     }
 

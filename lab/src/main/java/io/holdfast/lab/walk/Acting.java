@@ -62,7 +62,7 @@ final class Acting {
                 String volume = view.volume(vm, unplug.disk());
                 yield job.ask(() -> unplugDisk(vm, unplug.disk())).ask(() -> api.delete(volume));
             }
-            case Step.PlugCard _ -> job.ask(() -> api.post(view.path(vm) + "/nics", Map.of("network", Site.NETWORK)));
+            case Step.PlugCard _ -> job.ask(() -> api.post(view.path(vm) + "/nics", Map.of("network", site.network())));
             case Step.UnplugCard unplug ->
                 job.ask(() -> api.delete(view.path(vm) + "/nics/" + ledger.device(vm, unplug.card())));
             case Step.Resize resize ->
@@ -127,7 +127,7 @@ final class Acting {
                 Map.entry("cpuCores", 1),
                 Map.entry("memoryBytes", memoryMebibytes(hardware) << 20),
                 Map.entry("disks", List.of(disk)),
-                Map.entry("nics", List.of(Map.of("network", Site.NETWORK))),
+                Map.entry("nics", List.of(Map.of("network", site.network()))),
                 Map.entry("hardware", Map.of("firmware", hardware.firmware(), "diskBus", hardware.bus())));
         return add(create.vm(), body);
     }
@@ -160,7 +160,7 @@ final class Acting {
                 create.vm(),
                 create.name(),
                 "vm create " + create.name() + " --image " + template(create.template()) + " --cpu 1 --memory "
-                        + memoryMebibytes(template.hardware()) + "MiB --nic " + Site.NETWORK + " --disk "
+                        + memoryMebibytes(template.hardware()) + "MiB --nic " + site.network() + " --disk "
                         + datastore(create.datastore()) + ":"
                         + template.disks().getFirst().mebibytes() + "MiB");
     }
@@ -377,8 +377,8 @@ final class Acting {
         return TEMPLATE + key;
     }
 
-    private static String datastore(int number) {
-        return Site.DATASTORES.get(number);
+    private String datastore(int number) {
+        return site.datastores().get(number);
     }
 
     private static int memoryMebibytes(Model.Hardware hardware) {

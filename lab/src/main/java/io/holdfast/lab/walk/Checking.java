@@ -81,7 +81,7 @@ final class Checking implements AutoCloseable {
             String datastore = listed.at("/datastore/name").asText();
             vm.disks().stream()
                     .filter(disk -> disk.bytes() == listed.path("sizeBytes").asLong())
-                    .filter(disk -> !Site.DATASTORES.get(disk.datastore()).equals(datastore))
+                    .filter(disk -> !site.datastores().get(disk.datastore()).equals(datastore))
                     .forEach(disk -> found.add(Words.of(vm) + " has disk " + disk.key() + " on " + datastore));
         }
         Set<String> snapshots = view.awaitSnapshots(vm.key()).stream()
@@ -126,7 +126,7 @@ final class Checking implements AutoCloseable {
         }
     }
 
-    private Guest guest(Vm vm) {
+    Guest guest(Vm vm) {
         return guests.computeIfAbsent(vm.key(), key -> new Guest(site, view.path(key)));
     }
 

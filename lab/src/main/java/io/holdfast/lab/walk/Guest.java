@@ -1,6 +1,9 @@
 package io.holdfast.lab.walk;
 
+import io.holdfast.cli.client.ServerCheck;
 import io.holdfast.lab.LabException;
+import io.holdfast.lab.ManagerClient;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
@@ -19,11 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Talks to the program {@code walk/guest.c} in one VM, over the product's serial console. */
 final class Guest implements AutoCloseable {
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
+    private static final HttpClient HTTP = HttpClient.newBuilder().sslContext(ServerCheck.onThisMachine()).build();
     private static final long FIRST_WAIT_MILLIS = 200;
     private static final int SHOWN_LETTERS = 300;
 
-    private final Site site;
+    private final ManagerClient api;
+    private final URI sockets;
+    private final long patienceMillis;
     private final String path;
     private final LinkedBlockingQueue<String> arrived = new LinkedBlockingQueue<>();
     private @Nullable WebSocket socket;
@@ -31,7 +36,13 @@ final class Guest implements AutoCloseable {
 
     /** @param path of the VM */
     Guest(Site site, String path) {
-        this.site = site;
+        this(site.client(), site.sockets(), site.patienceMillis(), path);
+    }
+
+    Guest(ManagerClient api, URI sockets, long patienceMillis, String path) {
+        this.api = api;
+        this.sockets = sockets;
+        this.patienceMillis = patienceMillis;
         this.path = path;
     }
 
@@ -48,6 +59,15 @@ final class Guest implements AutoCloseable {
         require(ask(3, stamp), "its variable of UEFI");
     }
 
+    void writeTpm(int value) {
+        require(ask(4, value), "its TPM");
+    }
+
+    /** Whether Secure Boot is on, and the TPM holds this byte. */
+    boolean isSecuredWith(int value) {
+        return ask(5).contains("secure 1 tpm " + Integer.toHexString(value));
+    }
+
     private static void require(List<String> answer, String what) {
         if (!answer.contains("written")) {
             throw new LabException("the guest can't write to " + what);
@@ -60,7 +80,7 @@ final class Guest implements AutoCloseable {
         List<String> ends = new ArrayList<>();
         StringBuilder heard = new StringBuilder();
         String trouble = "";
-        long limit = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(site.patienceMillis());
+        long limit = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
         for (long wait = FIRST_WAIT_MILLIS; System.nanoTime() < limit; wait += wait / 8) {
             String number = Integer.toHexString(++tag);
             ends.add("\nend " + number + "\n");
@@ -77,7 +97,7 @@ final class Guest implements AutoCloseable {
             }
         }
         String last = heard.substring(Math.max(0, heard.length() - SHOWN_LETTERS));
-        throw new LabException("the guest does not answer within " + site.patienceMillis() / 1000
+        throw new LabException("the guest does not answer within " + patienceMillis / 1000
                 + " s, so it has not booted, or hangs. Its last words: '" + last.replaceAll("\\p{Cntrl}", " ") + "'"
                 + trouble);
     }
@@ -109,7 +129,7 @@ final class Guest implements AutoCloseable {
 
     private WebSocket open() {
         String ticket =
-                site.client().post(path + "/console", Map.of()).path("path").asText();
+                api.post(path + "/console", Map.of()).path("path").asText();
         WebSocket.Listener listener = new WebSocket.Listener() {
             @Override
             public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {
@@ -119,7 +139,7 @@ final class Guest implements AutoCloseable {
             }
         };
         return HTTP.newWebSocketBuilder()
-                .buildAsync(site.sockets().resolve(ticket), listener)
+                .buildAsync(sockets.resolve(ticket), listener)
                 .join();
     }
 

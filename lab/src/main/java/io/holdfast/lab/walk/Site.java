@@ -59,6 +59,14 @@ public interface Site {
 
     Storage storage();
 
+    default String network() {
+        return NETWORK;
+    }
+
+    default List<String> datastores() {
+        return DATASTORES;
+    }
+
     ManagerClient client();
 
     /** Where the manager takes WebSockets. */

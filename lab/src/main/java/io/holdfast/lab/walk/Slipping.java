@@ -36,7 +36,7 @@ final class Slipping {
     void remount(Model before, Step.Remount step) {
         Model model = Rules.after(before, step);
         Vm vm = model.vm(step.vm());
-        String datastore = Site.DATASTORES.get(vm.disk(step.write().disk()).datastore());
+        String datastore = site.datastores().get(vm.disk(step.write().disk()).datastore());
         String host = view.nextHost(vm.key());
         Predicate<String> alarm = text -> text.contains(COPIES) && text.contains(datastore);
         site.mistakes().copy(datastore);
@@ -167,7 +167,7 @@ final class Slipping {
         String disk = ledger.device(vm.key(), step.disk());
         if (step.byHand() instanceof Step.MoveDisk move) {
             site.type(
-                    "volume move " + vm.name() + " " + disk + " --datastore " + Site.DATASTORES.get(move.datastore()));
+                    "volume move " + vm.name() + " " + disk + " --datastore " + site.datastores().get(move.datastore()));
         } else {
             site.type("vm unplug " + vm.name() + " " + disk);
         }

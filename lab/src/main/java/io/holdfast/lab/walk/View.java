@@ -52,7 +52,7 @@ final class View {
     List<JsonNode> volumes() {
         return api.items("/volumes").stream()
                 .filter(volume ->
-                        Site.DATASTORES.contains(volume.at("/datastore/name").asText()))
+                        site.datastores().contains(volume.at("/datastore/name").asText()))
                 .toList();
     }
 
@@ -123,8 +123,12 @@ final class View {
 
     /** Waits until the task that this answer has begun is done. */
     void awaitTask(JsonNode begun) {
+        awaitTask(begun.path("taskId").asText());
+    }
+
+    void awaitTask(String id) {
         JsonNode task = await(
-                () -> api.get("/tasks/" + begun.path("taskId").asText()),
+                () -> api.get("/tasks/" + id),
                 now -> now.hasNonNull("endedAt"),
                 "a task does not end");
         if (!task.path("state").asText().equals("done")) {

@@ -59,7 +59,7 @@ public final class Walk {
     public Report run(int steps, boolean keepGoing, Progress progress, Consumer<Report> told) {
         Progress.Step upload = progress.begin("the walk's guest");
         site.type("image upload " + disk(site.folder()) + " --name " + Acting.IMAGE + " --datastore "
-                + Site.DATASTORES.getFirst());
+                + site.datastores().getFirst());
         upload.done();
         try (checking) {
             for (boolean going = true; going && history.size() < steps; told.accept(report())) {
@@ -90,7 +90,7 @@ public final class Walk {
     private boolean beginAnew(Model before) {
         model = new Model(Map.of(), before.backups(), before.templates());
         try {
-            Clearing.clear(site, view);
+            Clearing.clear(site, view, Drawing.NAMES::contains);
             return true;
         } catch (LabException stuck) {
             violations.add(new Violation(seed, history.size(), "clear up", String.valueOf(stuck.getMessage())));
@@ -184,7 +184,7 @@ public final class Walk {
         return new Report(seed, history.size(), List.copyOf(violations), List.copyOf(history));
     }
 
-    private static Path disk(Path folder) {
+    static Path disk(Path folder) {
         for (String name : List.of("guest.c", "disk.sh")) {
             try (InputStream source = Objects.requireNonNull(Walk.class.getResourceAsStream(name), name)) {
                 Files.write(Files.createDirectories(folder).resolve(name), source.readAllBytes());

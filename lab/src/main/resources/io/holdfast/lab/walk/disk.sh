@@ -1,5 +1,6 @@
 #!/bin/bash
 # disk.sh FOLDER MEBIBYTES: makes FOLDER/disk.qcow2 of FOLDER/guest.c. Both a BIOS and UEFI boot it.
+# If FOLDER has signer.pem and signer.key, the program is signed for Secure Boot.
 set -euo pipefail
 cd "$1"
 compile() { gcc -Os -ffreestanding -fno-stack-protector -fno-asynchronous-unwind-tables -fcf-protection=none -mgeneral-regs-only -c guest.c "$@"; }
@@ -14,6 +15,10 @@ compile -fpie -mno-red-zone -o uefi.o
 echo "SECTIONS { .data 0x1000 : { $all } .reloc ALIGN(0x1000) : { *(.reloc) } /DISCARD/ : { *(*) } }" >uefi.ld
 link uefi.ld -o uefi.elf uefi.o
 objcopy --strip-all --target efi-app-x86_64 uefi.elf BOOTX64.EFI
+if [ -e signer.key ]; then
+  osslsigncode sign -h sha256 -certs signer.pem -key signer.key -in BOOTX64.EFI -out signed.efi
+  mv signed.efi BOOTX64.EFI
+fi
 
 # The partition that the boot sector names.
 truncate -s "$2M" disk.raw

@@ -5,6 +5,8 @@
 //   TAG 1                       says what it sees, and whom each card reaches
 //   TAG 2 MEBIBYTES SPOT STAMP  fills a sector of the disk of that size with STAMP, and flushes it
 //   TAG 3 STAMP                 sets its variable of UEFI
+//   TAG 4 BYTE                  stores BYTE in its TPM
+//   TAG 5                       says whether Secure Boot is on, and what the TPM holds
 //
 // Each answer ends with the line "end TAG". Spot N is the first sector of mebibyte N; mebibyte 0 holds this program.
 #include <stdint.h>
@@ -370,20 +372,57 @@ static void show_firmware(void) {
 static int set_variable(uint32_t stamp) {
     return !runtime[11]((uint64_t)NAME, (uint64_t)VENDOR, 7, sizeof stamp, (uint64_t)&stamp);
 }
+
+// TPM 2.0 Library, part 3, chapter 31: the index 0x1500000, which the owner reads and writes without a password.
+#define BEGIN(size, code) 0x80, 2, 0, 0, 0, size, 0, 0, 1, code, 0x40, 0, 0, 1
+#define INDEX 1, 0x50, 0, 0
+#define SESSION 0, 0, 0, 9, 0x40, 0, 0, 9, 0, 0, 0, 0, 0
+enum { RESULT = 9, READ_BYTE = 16, WRITTEN_BYTE = 33 };
+static const uint32_t TCG2[4] = {0x607f766c, 0x42be7455, 0xd7e40b93, 0x0f72b26d};
+static const uint32_t GLOBAL[4] = {0x8be4df61, 0x11d293ca, 0xe0000daa, 0x8c2b0398};
+static service *tpm;
+static uint8_t reply[64];
+
+static int ask_tpm(uint8_t *command) {
+    return tpm && !tpm[3]((uint64_t)tpm, command[5], (uint64_t)command, sizeof reply, (uint64_t)reply) && !reply[RESULT];
+}
+
+static int write_tpm(uint8_t value) {
+    static uint8_t define[] = {BEGIN(45, 0x2a), SESSION, 0, 0, 0, 14, INDEX, 0, 0x0b, 0, 2, 0, 2, 0, 0, 0, 1};
+    static uint8_t write[] = {BEGIN(36, 0x37), INDEX, SESSION, 0, 1, 0, 0, 0};
+    write[WRITTEN_BYTE] = value;
+    ask_tpm(define);
+    return ask_tpm(write);
+}
+
+static void show_security(void) {
+    static uint8_t read[] = {BEGIN(35, 0x4e), INDEX, SESSION, 0, 1, 0, 0};
+    uint8_t secure = 0;
+    uint64_t size = sizeof secure;
+    runtime[9]((uint64_t)u"SecureBoot", (uint64_t)GLOBAL, 0, (uint64_t)&size, (uint64_t)&secure);
+    say("secure");
+    field(secure);
+    say(" tpm");
+    field(ask_tpm(read) ? reply[READ_BYTE] : 0);
+    put('\n');
+}
 #else
 static void show_firmware(void) {}
+static void show_security(void) {}
+static int write_tpm(uint8_t value) { return 0; }
 static int set_variable(uint32_t stamp) { return 0; }
 #endif
 
 static uint32_t boot;
 
 static void obey(uint32_t *word) {
-    int written = word[1] == 3 && set_variable(word[2]);
+    int written = (word[1] == 3 && set_variable(word[2])) || (word[1] == 4 && write_tpm(word[2]));
     say("\nboot");
     field(boot);
     put('\n');
     if (word[1] == 1) show_firmware();
-    for (uint32_t bus = 1; bus < BUSES && word[1] != 3; bus++) {
+    if (word[1] == 5) show_security();
+    for (uint32_t bus = 1; bus < BUSES && word[1] < 3; bus++) {
         if (!find(bus)) continue;
         if (device.kind == NET && word[1] == 1) show_card();
         if (device.kind != SCSI && device.kind != BLOCK) continue;
@@ -442,6 +481,7 @@ void run(void) {
 __attribute__((ms_abi)) void start(void *image, service **system) {
     service *boot_services = system[12];
     runtime = system[11];
+    boot_services[40]((uint64_t)TCG2, 0, (uint64_t)&tpm, 0, 0);
     // No watchdog. And the firmware's terminal, which would take the serial port's input, reads only at a lower level.
     boot_services[32](0, 0, 0, 0, 0);
     boot_services[3](16, 0, 0, 0, 0);
