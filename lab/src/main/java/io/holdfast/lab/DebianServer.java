@@ -65,11 +65,10 @@ final class DebianServer {
         this.fabric = fabric;
         this.bmc = new BmcSimulator(number, paths, fabric);
         writePower(false);
-        this.watchdog = new WatchdogTimer(
-                folder().resolve("watchdog"), LabOptions.watchdogMillis(profile), () -> {
-                    powerCut();
-                    powerOn();
-                });
+        this.watchdog = new WatchdogTimer(folder().resolve("watchdog"), LabOptions.watchdogMillis(profile), () -> {
+            powerCut();
+            powerOn();
+        });
     }
 
     BmcSimulator bmc() {

@@ -17,7 +17,8 @@ enum HostPrograms {
 
     /** Runs outside of the lab, which has no network for downloads. */
     void prepare(Programs programs, LabPaths paths) {
-        if (this == OF_MACHINE || System.getenv().getOrDefault("HOLDFAST_HOST_RELEASE", "").isEmpty()) {
+        if (this == OF_MACHINE
+                || System.getenv().getOrDefault("HOLDFAST_HOST_RELEASE", "").isEmpty()) {
             return;
         }
         Path home = programs.home();

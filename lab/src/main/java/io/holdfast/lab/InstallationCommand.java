@@ -93,14 +93,20 @@ final class InstallationCommand implements Callable<Integer> {
     boolean walk;
 
     private int walk() {
-        if (!release.equals("trixie") || page != null || packages != null || update || !then.isEmpty() || from != null) {
-            throw new LabException("--walk builds a fixed server; leave out all options but --json, --keep and --prepare");
+        if (!release.equals("trixie")
+                || page != null
+                || packages != null
+                || update
+                || !then.isEmpty()
+                || from != null) {
+            throw new LabException(
+                    "--walk builds a fixed server; leave out all options but --json, --keep and --prepare");
         }
         if (LabLauncher.inside()) {
             return InstalledWalk.run(json);
         }
         InstalledWalk.prepare();
-        return prepare ? 0 : Instance.launch(keep, false);
+        return prepare ? 0 : Instance.launch(keep, false, HostPrograms.OF_MACHINE);
     }
 
     @Override
@@ -151,7 +157,7 @@ final class InstallationCommand implements Callable<Integer> {
             makeDebian(programs, release, then);
             step.done("as freshly installed");
         }
-        return prepare ? 0 : Instance.launch(keep, false);
+        return prepare ? 0 : Instance.launch(keep, false, HostPrograms.OF_MACHINE);
     }
 
     /** Makes target/packages of this build. */

@@ -43,7 +43,8 @@ final class InstalledWalk {
     private static boolean walk(WalkServers servers, Terminal terminal, StoryResult result) {
         try (Progress progress = new Progress(terminal)) {
             List<FeatureWalk.Outcome> outcomes = new FeatureWalk(servers).run(progress);
-            boolean passed = outcomes.stream().allMatch(outcome -> outcome.violations().isEmpty());
+            boolean passed =
+                    outcomes.stream().allMatch(outcome -> outcome.violations().isEmpty());
             result.write(Map.of("passed", passed, "features", outcomes, "differences", DIFFERENCES));
             return passed;
         }

@@ -124,7 +124,9 @@ public final class Lab {
     /** From their next power-on on, hosts start their agents by this command. */
     void agents(List<String> command) {
         List<String> folders = List.of(programs.home().toString(), System.getProperty("java.home"));
-        LabHost.write(paths.bin().resolve("programs"), "AGENT=(" + Programs.quoted(command) + ")\nFOLDERS=(" + Programs.quoted(folders) + ")\n");
+        LabHost.write(
+                paths.bin().resolve("programs"),
+                "AGENT=(" + Programs.quoted(command) + ")\nFOLDERS=(" + Programs.quoted(folders) + ")\n");
     }
 
     /** How programs are started. */

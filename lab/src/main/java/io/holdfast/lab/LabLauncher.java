@@ -154,7 +154,7 @@ public final class LabLauncher {
                 return SetupControl.up(chosen, Terminal.standard());
             }
             ReferenceCluster.prepare(chosen);
-            return Instance.launch(size.keep, false);
+            return Instance.launch(size.keep, false, HostPrograms.OF_MACHINE);
         }
 
         @Override

@@ -37,7 +37,9 @@ final class PeersBench implements Callable<Integer> {
         Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
         file.ifPresent(DemoCommand::checkWritable);
         // Pacemaker is among this machine's packages only.
-        return LabLauncher.inside() ? measure(file, Terminal.standard()) : Instance.launch(false, false, HostPrograms.OF_MACHINE);
+        return LabLauncher.inside()
+                ? measure(file, Terminal.standard())
+                : Instance.launch(false, false, HostPrograms.OF_MACHINE);
     }
 
     private int measure(Optional<Path> file, Terminal terminal) {

@@ -76,8 +76,7 @@ final class ReferenceCluster {
         return programs.home().resolve(".tools/lab/debian/trixie-setups");
     }
 
-    /** A clean server on the same switches. It is off. */
-    DebianServer newServer(int number) {
+    private DebianServer newServer(int number) {
         Path base = base(programs);
         return new DebianServer(number, base.resolve("ready") + ":" + base.resolve("clean"), paths, fabric);
     }
@@ -173,13 +172,11 @@ final class ReferenceCluster {
     }
 
     private void addNfs(Progress progress) {
-        Cluster.step(progress, "NFS server", _ -> nfs().start());
-        type(progress, nfsBlocks().getFirst());
-    }
-
-    /** The installation page's commands for NFS: the first block adds the datastore, and the second starts a VM. */
-    List<ManualPage.Block> nfsBlocks() {
-        return ManualPage.variant(programs.home().resolve(Installation.PAGE), "nfs");
+        Cluster.step(progress, "NFS server", _ -> nfs.orElseThrow().start());
+        type(
+                progress,
+                ManualPage.variant(programs.home().resolve(Installation.PAGE), "nfs")
+                        .getFirst());
     }
 
     private void addSan(Progress progress) {
@@ -200,7 +197,7 @@ final class ReferenceCluster {
         return ManualPage.read(programs.home().resolve(page));
     }
 
-    void type(Progress progress, ManualPage.Block block) {
+    private void type(Progress progress, ManualPage.Block block) {
         // The command line is much faster outside of User-Mode Linux. All other commands are about the hypervisor.
         boolean commandLine = block.text().startsWith("holdfast ");
         Cluster.step(
@@ -306,10 +303,6 @@ final class ReferenceCluster {
 
     Fabric fabric() {
         return fabric;
-    }
-
-    NfsServer nfs() {
-        return nfs.orElseThrow();
     }
 
     /** Asks the virtual IP. */

@@ -66,7 +66,7 @@ final class SetupsBench implements Callable<Integer> {
             return run(chosen.getFirst(), faults, result, Terminal.standard());
         }
         ReferenceCluster.prepare(chosen.getFirst());
-        return Instance.launch(keep, false);
+        return Instance.launch(keep, false, HostPrograms.OF_MACHINE);
     }
 
     private int inFurtherLabs(List<Setup> chosen, StoryResult result) throws IOException, InterruptedException {

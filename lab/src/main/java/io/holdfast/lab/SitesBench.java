@@ -94,7 +94,8 @@ final class SitesBench implements Callable<Integer> {
             prepare();
             // A host with its own kernel has this machine's QEMU, and must be able to run the other site's VMs.
             boolean otherHosts = installed || source().ownKernel() || target().ownKernel();
-            return Instance.launch(keep, place == Place.STRETCHED, otherHosts ? HostPrograms.OF_MACHINE : HostPrograms.OF_RELEASE);
+            return Instance.launch(
+                    keep, place == Place.STRETCHED, otherHosts ? HostPrograms.OF_MACHINE : HostPrograms.OF_RELEASE);
         }
         if (stay) {
             StayingSites.stay(replication(source()), terminal);

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An installed Debian 13 server with AppArmor and NFS, and a plain one as the other site. Two cores are too few for a walk on three such kernels.
+ * An installed Debian 13 server with AppArmor and NFS, and a plain one as the other site. Two cores are too few for a
+ * walk on three such kernels.
  */
 final class WalkServers implements Servers {
     private static final String PROFILE = "array";
@@ -29,19 +30,23 @@ final class WalkServers implements Servers {
     private final Fabric fabric = new Fabric();
     private final DebianServer server = newServer(1);
     private final DebianServer other = newServer(2);
-    private final List<ManualPage.Block> nfsBlocks = ManualPage.variant(Programs.here().home().resolve(Installation.PAGE), "nfs");
+    private final List<ManualPage.Block> nfsBlocks =
+            ManualPage.variant(Programs.here().home().resolve(Installation.PAGE), "nfs");
     private ManagerClient client = new ManagerClient(server.address(), true);
 
     private DebianServer newServer(int number) {
         Path base = ReferenceCluster.base(Programs.here());
-        return new DebianServer(number, base.resolve("ready") + ":" + base.resolve("clean"), LabPaths.INSIDE, fabric, PROFILE);
+        return new DebianServer(
+                number, base.resolve("ready") + ":" + base.resolve("clean"), LabPaths.INSIDE, fabric, PROFILE);
     }
 
     static void fetchOpenVswitch() {
         Programs programs = Programs.here();
         Shell.patiently(List.of(
                 "bash",
-                programs.home().resolve("lab/src/main/resources/io/holdfast/lab/walk/open-vswitch.sh").toString(),
+                programs.home()
+                        .resolve("lab/src/main/resources/io/holdfast/lab/walk/open-vswitch.sh")
+                        .toString(),
                 ReferenceCluster.base(programs).toString(),
                 programs.home().resolve(OPEN_VSWITCH).toString()));
     }
@@ -62,7 +67,9 @@ final class WalkServers implements Servers {
             });
             Cluster.step(progress, "its own kernel, and the other site", _ -> {
                 Parallel.run(List.of(this::addKernel, () -> install(other)));
-                return "Linux " + server.typeOnHypervisor("aa-enabled --quiet; uname -r").strip() + ", with AppArmor";
+                return "Linux "
+                        + server.typeOnHypervisor("aa-enabled --quiet; uname -r")
+                                .strip() + ", with AppArmor";
             });
             Cluster.step(progress, nfsBlocks.getFirst().title(), _ -> addStorage());
         }
@@ -76,14 +83,17 @@ final class WalkServers implements Servers {
     }
 
     private static ManagerClient clientOf(DebianServer node) {
-        return new ManagerClient(node.address(), true).withKey(node.type("cat /var/lib/holdfast-manager/root.key").strip());
+        return new ManagerClient(node.address(), true)
+                .withKey(node.type("cat /var/lib/holdfast-manager/root.key").strip());
     }
 
     private void addKernel() {
         server.addUserModeKernel();
         server.type(KEEP_LOGINS);
         Waiting.until(
-                () -> client.hosts().stream().allMatch(host -> host.agent().state().equals("connected") && host.agent().libvirtConnected()),
+                () -> client.hosts().stream()
+                        .allMatch(host -> host.agent().state().equals("connected")
+                                && host.agent().libvirtConnected()),
                 500,
                 ReferenceCluster.LIMIT_MILLIS,
                 () -> "the agent does not connect: " + client.get("/hosts"));
@@ -92,12 +102,18 @@ final class WalkServers implements Servers {
     private String addStorage() {
         type(nfsBlocks.getFirst().text());
         awaitLeases(client);
-        client.put("/backup-repositories/" + Site.REPOSITORY, Map.of("location", ResticServer.start(), "password", "a long passphrase"));
+        client.put(
+                "/backup-repositories/" + Site.REPOSITORY,
+                Map.of("location", ResticServer.start(), "password", "a long passphrase"));
         return "done, and a backup repository";
     }
 
     private static void awaitLeases(ManagerClient of) {
-        Waiting.until(() -> Cluster.well(of), 500, ReferenceCluster.LIMIT_MILLIS, () -> "the host does not hold its leases: " + of.get("/hosts"));
+        Waiting.until(
+                () -> Cluster.well(of),
+                500,
+                ReferenceCluster.LIMIT_MILLIS,
+                () -> "the host does not hold its leases: " + of.get("/hosts"));
     }
 
     /** Their disks are gone when the lab ends. */
@@ -110,7 +126,8 @@ final class WalkServers implements Servers {
 
     @Override
     public void addSecondDatastore() {
-        type("holdfast datastore add " + DATASTORES.getLast() + " --nfs " + NfsServer.address() + ":" + NfsServer.EXPORT_OF_4 + " --nfs-version 4.2");
+        type("holdfast datastore add " + DATASTORES.getLast() + " --nfs " + NfsServer.address() + ":"
+                + NfsServer.EXPORT_OF_4 + " --nfs-version 4.2");
         awaitLeases(client);
     }
 

@@ -63,9 +63,12 @@ class FourEyesSitesTest {
         var said = commandLine.run(
                 site.agents.clock,
                 Map.of(
-                        "HOME", site.directory.toString(),
-                        "HOLDFAST_TOKEN", second,
-                        "HOLDFAST_SERVER", "http://127.0.0.1:" + site.manager.manager.restPort()),
+                        "HOME",
+                        site.directory.toString(),
+                        "HOLDFAST_TOKEN",
+                        second,
+                        "HOLDFAST_SERVER",
+                        "http://127.0.0.1:" + site.manager.manager.restPort()),
                 List.of(command.split(" ")));
         assertThat(said.code()).as("%s", said).isZero();
     }
@@ -100,7 +103,8 @@ class FourEyesSitesTest {
     void twoConfirmAHomeAndRemoveAPlanByForce() throws Exception {
         String plan = planWithoutPeer(site);
 
-        assertThat(ask(first, "POST", plan + "/actions/confirm-home", "{'confirm': '" + plan + "'}").code())
+        assertThat(ask(first, "POST", plan + "/actions/confirm-home", "{'confirm': '" + plan + "'}")
+                        .code())
                 .isEqualTo(WAITS);
         agree("recovery-plan confirm-home " + plan + " --confirm " + plan);
         assertThat(ask(first, "DELETE", plan + "?force=true", "").code()).isEqualTo(WAITS);

@@ -14,12 +14,9 @@ import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.keys.KeyCustody;
 import io.holdfast.manager.keys.RecoveryKey;
-import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.DefinitionsJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.SqlLedger;
-import io.holdfast.protocol.lease.Decoded;
-import io.holdfast.protocol.lease.DefinitionsHeader;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -63,7 +60,9 @@ class ReleasedDatastoreTest {
             keys.learn(definitions().keys());
             assertThat(keys.find(vm("payroll").keyId())).isEmpty();
 
-            new KeyCustody(keys, box("new"), () -> 1).unlock(RecoveryKey.read(Files.readString(directory.resolve("recovery.key")).strip()));
+            new KeyCustody(keys, box("new"), () -> 1)
+                    .unlock(RecoveryKey.read(
+                            Files.readString(directory.resolve("recovery.key")).strip()));
 
             assertDecrypts(keys, vm("payroll"));
         }
@@ -96,7 +95,9 @@ class ReleasedDatastoreTest {
 
             assertThat(memory.suspend()).isTrue();
             assertThat(memory.cpu()).isNotEmpty();
-            assertThat(memory.dueAfterRun()).isEqualTo(Objects.requireNonNull(stored.placements().get(nap.id())).run());
+            assertThat(memory.dueAfterRun())
+                    .isEqualTo(Objects.requireNonNull(stored.placements().get(nap.id()))
+                            .run());
             assertThat(image.at("/snapshots/0/name").asText()).isEqualTo(snapshot.tag());
             assertThat(image.at("/snapshots/0/vm-state-size").asLong()).isPositive();
         }

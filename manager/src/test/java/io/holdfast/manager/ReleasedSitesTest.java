@@ -37,7 +37,9 @@ class ReleasedSitesTest {
         List<String> revocations = Files.readAllLines(folder.resolve("state"));
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (SiteWitness witness = new SiteWitness(folder, anyPort, System::nanoTime, _ -> {})) {
-            assertThat(Files.readAllLines(folder.resolve("state"))).hasSizeGreaterThan(3).isEqualTo(revocations);
+            assertThat(Files.readAllLines(folder.resolve("state")))
+                    .hasSizeGreaterThan(3)
+                    .isEqualTo(revocations);
             try (TwinAgents eastHosts = ReleasedStateTest.onTheDayOf(release.site("west"));
                     TwinAgents westHosts = new TwinAgents(eastHosts);
                     TestManager east = start(release, "east", eastHosts, witness);
@@ -79,9 +81,15 @@ class ReleasedSitesTest {
         asker.assertPairedBy(messages.path("hello").asText());
         SiteWord then = asker.word(messages.path("word").asText());
         assertThat(then.toString()).as("fields that have lost their name").doesNotContainPattern("(?m)^ *\\d+[: ]");
-        assertThat(then.getPlansList()).filteredOn(PlanWord::getPrimary).hasSize(2).allSatisfy(asker::assertFollows);
+        assertThat(then.getPlansList())
+                .filteredOn(PlanWord::getPrimary)
+                .hasSize(2)
+                .allSatisfy(asker::assertFollows);
 
-        SiteWord now = asker.word(peer.get(messages.path("question").asText()).body().path("sealed").asText());
+        SiteWord now = asker.word(peer.get(messages.path("question").asText())
+                .body()
+                .path("sealed")
+                .asText());
 
         assertThat(now.getNonce()).isEqualTo(then.getNonce());
         assertThat(now.getFormat()).isEqualTo(then.getFormat());
@@ -91,7 +99,11 @@ class ReleasedSitesTest {
     private static List<List<Object>> homes(SiteWord word) {
         return word.getPlansList().stream()
                 .map(plan -> List.<Object>of(
-                        plan.getId(), plan.getHome(), plan.getPrimary(), plan.getLease().getWitness(), plan.getSwitchOversList()))
+                        plan.getId(),
+                        plan.getHome(),
+                        plan.getPrimary(),
+                        plan.getLease().getWitness(),
+                        plan.getSwitchOversList()))
                 .toList();
     }
 
@@ -101,7 +113,8 @@ class ReleasedSitesTest {
                 .atMost(Duration.ofSeconds(60))
                 .until(
                         () -> site.get("/peer-sites").items().path(0),
-                        its -> its.path("state").asText().equals("connected") && its.at("/witness/reachable").asBoolean());
+                        its -> its.path("state").asText().equals("connected")
+                                && its.at("/witness/reachable").asBoolean());
     }
 
     private static boolean isReplica(TestManager site, String vm) {

@@ -240,7 +240,9 @@ class ReplicationTest {
         String clean = keepPoint(db, 0);
         String web = sites.runningVm(a);
         set(db, "", db, web);
-        b.until("its replica", () -> TwoSites.replication(b, db).at("/vms/1/pointAt").isTextual());
+        b.until(
+                "its replica",
+                () -> TwoSites.replication(b, db).at("/vms/1/pointAt").isTextual());
         String later = keepPoint(db, 1);
         sites.cutLink(true);
         run(b, db, "failover", before(clean), "failed");
@@ -292,7 +294,9 @@ class ReplicationTest {
         run(b, vm, "failover", before(hourly), "failed");
         String advised = advisedInstant(run(b, vm, "failover", "", "failed"));
 
-        assertThat(run(b, vm, "failover", before(advised), "done").at("/vms/0/pointAt").asText())
+        assertThat(run(b, vm, "failover", before(advised), "done")
+                        .at("/vms/0/pointAt")
+                        .asText())
                 .isGreaterThan(hourly);
     }
 

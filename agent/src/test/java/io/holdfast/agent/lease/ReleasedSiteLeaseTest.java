@@ -25,7 +25,9 @@ class ReleasedSiteLeaseTest {
     void theGuestStaysGuarded(Path archive, @TempDir Path folder) throws Exception {
         Path file = Releases.unpack(archive, folder).resolve("site-leases");
         StoredSiteLeases.Builder stored = StoredSiteLeases.parseFrom(Files.readAllBytes(file)).toBuilder();
-        assertThat(stored.toString()).contains("standby_url", "witness_url", "key").doesNotContainPattern("(?m)^ *\\d+[: ]");
+        assertThat(stored.toString())
+                .contains("standby_url", "witness_url", "key")
+                .doesNotContainPattern("(?m)^ *\\d+[: ]");
         // The lab's addresses must not be dialled.
         stored.getOrdersBuilderList().forEach(order -> order.clearStandbyUrl().clearWitnessUrl());
         Files.write(file, stored.build().toByteArray());

@@ -95,14 +95,19 @@ class ReleasedReplicaTest {
 
     /** The first 2 MiB of its volume, as QEMU reads them. */
     private void load(String disk, String... options) throws IOException {
-        String script = "qemu-img convert -O raw " + String.join(" ", options) + " ledger-" + disk + "-* raw && truncate -s 2M raw";
+        String script = "qemu-img convert -O raw " + String.join(" ", options) + " ledger-" + disk
+                + "-* raw && truncate -s 2M raw";
         var _ = Program.of("sh", "-c", script).in(folder).run();
         disks.device(disk).write(ByteBuffer.wrap(Files.readAllBytes(folder.resolve("raw"))), 0);
         Files.delete(folder.resolve("raw"));
     }
 
     private String settle(String point) throws IOException {
-        ReplicaWork work = ReplicaWork.newBuilder().setHome(2).setSettle(true).setPoint(point).build();
+        ReplicaWork work = ReplicaWork.newBuilder()
+                .setHome(2)
+                .setSettle(true)
+                .setPoint(point)
+                .build();
         return new Replica(disks, work, () -> 0).settle(work);
     }
 
@@ -112,6 +117,8 @@ class ReleasedReplicaTest {
         Arrays.fill(expected, Batch.BLOCK, 2 * Batch.BLOCK, (byte) second);
         ByteBuffer found = ByteBuffer.allocate(expected.length);
         disks.device(DISK).read(found, 0);
-        assertThat(Arrays.mismatch(found.array(), expected)).as("the first wrong byte").isEqualTo(-1);
+        assertThat(Arrays.mismatch(found.array(), expected))
+                .as("the first wrong byte")
+                .isEqualTo(-1);
     }
 }

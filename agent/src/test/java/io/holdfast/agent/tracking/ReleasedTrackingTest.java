@@ -24,15 +24,23 @@ class ReleasedTrackingTest {
     @ParameterizedTest
     @MethodSource("archives")
     void theChangedBlocksAreKnown(Path archive, @TempDir Path folder) throws Exception {
-        String vm = Objects.requireNonNull(Releases.unpack(archive, folder).toFile().list())[0].replace(".1", "");
+        String vm =
+                Objects.requireNonNull(Releases.unpack(archive, folder).toFile().list())[0].replace(".1", "");
         List<Long> extents = new ArrayList<>();
         try (TrackingFiles.Reader reader = new TrackingFiles.Reader(new TrackingFiles(folder).await(vm, 1));
                 FileChannel image = FileChannel.open(
-                        folder.resolve("image"), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+                        folder.resolve("image"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE)) {
             TrackedDisk disk = reader.disks(vm, 1, 0).getFirst();
             reader.unpack(0, disk, image);
             for (String bitmap : disk.getBitmapsMap().keySet()) {
-                new BitmapImage(image).extents(bitmap, disk.getSizeBytes(), (offset, length) -> extents.addAll(List.of(offset, length)));
+                new BitmapImage(image)
+                        .extents(
+                                bitmap,
+                                disk.getSizeBytes(),
+                                (offset, length) -> extents.addAll(List.of(offset, length)));
             }
 
             assertThat(disk.getSource()).contains("files-disk0");

@@ -52,7 +52,9 @@ final class CheckedSteps implements AutoCloseable {
     }
 
     Optional<Vm> find(String name) {
-        return model.vms().values().stream().filter(vm -> vm.name().equals(name)).findFirst();
+        return model.vms().values().stream()
+                .filter(vm -> vm.name().equals(name))
+                .findFirst();
     }
 
     /** The VM that most features work on. If there is none, it is made, and its guest writes. */
@@ -123,7 +125,8 @@ final class CheckedSteps implements AutoCloseable {
     void deleteUnusedVolumes() {
         view.volumes().stream()
                 .filter(volume -> volume.path("vms").isEmpty() && !View.isOfImage(volume) && View.isWhole(volume))
-                .forEach(volume -> site.client().delete("/volumes/" + volume.path("id").asText()));
+                .forEach(volume ->
+                        site.client().delete("/volumes/" + volume.path("id").asText()));
     }
 
     /** Deletes all VMs, in whatever state a failure has left them. */

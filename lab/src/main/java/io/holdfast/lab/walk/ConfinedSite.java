@@ -77,7 +77,13 @@ record ConfinedSite(Servers servers) implements Site {
     public void addSwitch() {
         if (client().items(SWITCHES).isEmpty()) {
             servers.addOpenVswitch(UPLINK);
-            client().put(SWITCHES + "/" + SWITCH, Map.of("uplinks", List.of(UPLINK), "portGroups", List.of(Map.of("name", PORT_GROUP, "antiSpoofing", true))));
+            client().put(
+                            SWITCHES + "/" + SWITCH,
+                            Map.of(
+                                    "uplinks",
+                                    List.of(UPLINK),
+                                    "portGroups",
+                                    List.of(Map.of("name", PORT_GROUP, "antiSpoofing", true))));
         }
     }
 

@@ -44,7 +44,8 @@ final class Confinement {
     }
 
     static List<String> denials(String kernelLog) {
-        return kernelLog.lines()
+        return kernelLog
+                .lines()
                 .filter(line -> line.contains("apparmor=\"DENIED\""))
                 .map(line -> line.substring(line.indexOf("apparmor=")).replaceAll(" pid=\\d+", ""))
                 .distinct()

@@ -33,7 +33,13 @@ final class CopyFeatures {
         if (steps.model().backups().isEmpty()) {
             steps.take(new Step.Backup(steps.shop(true).key(), steps.newKey()));
         }
-        return new Step.Restore(steps.newKey(), "restored", Collections.max(steps.model().backups().keySet()), "", 0, atOnce);
+        return new Step.Restore(
+                steps.newKey(),
+                "restored",
+                Collections.max(steps.model().backups().keySet()),
+                "",
+                0,
+                atOnce);
     }
 
     static void startAtOnce(CheckedSteps steps) {
@@ -48,7 +54,12 @@ final class CopyFeatures {
         int clone = steps.newKey();
         int template = steps.newKey();
         int deployed = steps.newKey();
-        steps.take(new Step.Clone(original, clone, "clone", 0), new Step.Stop(original, false), new Step.Template(clone, template), new Step.FromTemplate(deployed, "deployed", template, 0), new Step.Start(deployed));
+        steps.take(
+                new Step.Clone(original, clone, "clone", 0),
+                new Step.Stop(original, false),
+                new Step.Template(clone, template),
+                new Step.FromTemplate(deployed, "deployed", template, 0),
+                new Step.Start(deployed));
         steps.delete(clone, deployed);
     }
 
@@ -58,28 +69,34 @@ final class CopyFeatures {
         steps.take(restore);
         Vm original = steps.model().vm(restore.vm());
         steps.site.type("vm export restored shop.ova");
-        steps.site.type("import shop.ova --name imported --datastore store --new-macs --disk-bus virtio-scsi --nic-model virtio");
+        steps.site.type(
+                "import shop.ova --name imported --datastore store --new-macs --disk-bus virtio-scsi --nic-model virtio");
         Vm copy = steps.newVm("imported", original.hardware())
-                .withDisks(original.disks().stream().map(disk -> disk.as(steps.newKey()).on(0)).toList());
+                .withDisks(original.disks().stream()
+                        .map(disk -> disk.as(steps.newKey()).on(0))
+                        .toList());
         steps.expect(copy);
         steps.take(new Step.Start(copy.key()));
         steps.delete(original.key(), copy.key());
     }
 
     static void diskExport(CheckedSteps steps) {
-        Map<Long, Map<Integer, Integer>> written = steps.shop(true).disks().stream().collect(Collectors.toMap(Disk::bytes, Disk::stamps));
+        Map<Long, Map<Integer, Integer>> written =
+                steps.shop(true).disks().stream().collect(Collectors.toMap(Disk::bytes, Disk::stamps));
         Map<Long, Map<Integer, Integer>> read = new HashMap<>();
         Path copy = steps.site.folder().resolve("export.raw");
         try {
-            JsonNode export = new ObjectMapper().readTree(steps.site.answer(
-                    "vm-backup export open shop --client walk --json --certificates " + copy.resolveSibling("tls")));
+            JsonNode export = new ObjectMapper()
+                    .readTree(steps.site.answer("vm-backup export open shop --client walk --json --certificates "
+                            + copy.resolveSibling("tls")));
             // The guest writes again, which the export must not show.
             steps.check();
             for (JsonNode disk : export.path("disks")) {
                 Shell.run("nbdcopy", disk.path("uri").asText(), copy.toString());
                 read.put(Files.size(copy), stamps(Files.readAllBytes(copy)));
             }
-            steps.site.type("vm-backup export close shop " + export.path("checkpoint").asText());
+            steps.site.type(
+                    "vm-backup export close shop " + export.path("checkpoint").asText());
         } catch (IOException e) {
             throw new LabException("the export can't be read: " + e.getMessage(), e);
         }

@@ -42,7 +42,8 @@ public final class FeatureWalk {
                 echo 0 >/proc/sys/kernel/printk_ratelimit
                 """));
         servers.type("cp " + Walk.disk(servers.folder()) + " web1.qcow2");
-        steps.site.type("image upload web1.qcow2 --name " + Acting.IMAGE + " --datastore " + Servers.DATASTORES.getFirst());
+        steps.site.type(
+                "image upload web1.qcow2 --name " + Acting.IMAGE + " --datastore " + Servers.DATASTORES.getFirst());
         steps.site.type("encryption create-recovery-key --output recovery.key");
         steps.site.type("encryption confirm-recovery-key --file recovery.key");
     }
@@ -74,6 +75,7 @@ public final class FeatureWalk {
         } else {
             shown.failed(String.join("; ", violations));
         }
-        return new Outcome(feature.toString(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun), violations, denials);
+        return new Outcome(
+                feature.toString(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun), violations, denials);
     }
 }

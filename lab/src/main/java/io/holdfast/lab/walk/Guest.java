@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Talks to the program {@code walk/guest.c} in one VM, over the product's serial console. */
 final class Guest implements AutoCloseable {
-    private static final HttpClient HTTP = HttpClient.newBuilder().sslContext(ServerCheck.onThisMachine()).build();
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().sslContext(ServerCheck.onThisMachine()).build();
     private static final long FIRST_WAIT_MILLIS = 200;
     private static final int SHOWN_LETTERS = 300;
 
@@ -128,8 +129,7 @@ final class Guest implements AutoCloseable {
     }
 
     private WebSocket open() {
-        String ticket =
-                api.post(path + "/console", Map.of()).path("path").asText();
+        String ticket = api.post(path + "/console", Map.of()).path("path").asText();
         WebSocket.Listener listener = new WebSocket.Listener() {
             @Override
             public @Nullable CompletionStage<?> onBinary(WebSocket from, ByteBuffer data, boolean last) {

@@ -4,7 +4,9 @@ import io.holdfast.lab.ManagerClient;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The installed servers of a {@link FeatureWalk}. A shell returns what it has printed, and throws when a line fails. */
+/**
+ * The installed servers of a {@link FeatureWalk}. A shell returns what it has printed, and throws when a line fails.
+ */
 public interface Servers {
     /** The datastore of the installation page, and a second export with NFS 4.2. */
     List<String> DATASTORES = List.of("store", "more");

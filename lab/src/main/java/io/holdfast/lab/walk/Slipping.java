@@ -166,8 +166,8 @@ final class Slipping {
         List<JsonNode> before = view.volumesOf(vm.key());
         String disk = ledger.device(vm.key(), step.disk());
         if (step.byHand() instanceof Step.MoveDisk move) {
-            site.type(
-                    "volume move " + vm.name() + " " + disk + " --datastore " + site.datastores().get(move.datastore()));
+            site.type("volume move " + vm.name() + " " + disk + " --datastore "
+                    + site.datastores().get(move.datastore()));
         } else {
             site.type("vm unplug " + vm.name() + " " + disk);
         }

@@ -127,10 +127,7 @@ final class View {
     }
 
     void awaitTask(String id) {
-        JsonNode task = await(
-                () -> api.get("/tasks/" + id),
-                now -> now.hasNonNull("endedAt"),
-                "a task does not end");
+        JsonNode task = await(() -> api.get("/tasks/" + id), now -> now.hasNonNull("endedAt"), "a task does not end");
         if (!task.path("state").asText().equals("done")) {
             throw new LabException("a task has not succeeded: " + task);
         }

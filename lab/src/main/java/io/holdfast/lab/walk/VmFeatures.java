@@ -10,7 +10,8 @@ import java.util.Map;
 /** The {@link Feature}s that start or change a VM. */
 final class VmFeatures {
     /** The options of {@code vm create} for {@link CheckedSteps#newVm}. */
-    static final String NEW_VM = " --cpu 1 --image " + Acting.IMAGE + " --disk store:" + Step.SYSTEM_MEBIBYTES + "MiB --nic " + ConfinedSite.BRIDGE;
+    static final String NEW_VM = " --cpu 1 --image " + Acting.IMAGE + " --disk store:" + Step.SYSTEM_MEBIBYTES
+            + "MiB --nic " + ConfinedSite.BRIDGE;
 
     private static final int PAGE_DISK_MEBIBYTES = 20 << 10;
     private static final int TPM_BYTE = 0x5a;
@@ -36,7 +37,8 @@ final class VmFeatures {
         int vm = steps.shop(true).key();
         int disk = steps.newKey();
         int card = steps.newKey();
-        steps.take(new Step.PlugDisk(vm, steps.newKey(), 5), new Step.PlugDisk(vm, disk, 6), new Step.PlugCard(vm, card));
+        steps.take(
+                new Step.PlugDisk(vm, steps.newKey(), 5), new Step.PlugDisk(vm, disk, 6), new Step.PlugCard(vm, card));
         steps.take(new Step.UnplugDisk(vm, disk), new Step.UnplugCard(vm, card));
     }
 
@@ -70,7 +72,11 @@ final class VmFeatures {
         int vm = steps.shop(true).key();
         int snapshot = steps.newKey();
         steps.take(new Step.Snapshot(vm, snapshot));
-        steps.take(new Step.Stop(vm, true), new Step.Revert(vm, snapshot), new Step.Start(vm), new Step.DeleteSnapshot(vm, snapshot));
+        steps.take(
+                new Step.Stop(vm, true),
+                new Step.Revert(vm, snapshot),
+                new Step.Start(vm),
+                new Step.DeleteSnapshot(vm, snapshot));
     }
 
     /** Gives a running VM whose guest has written to its TPM. */

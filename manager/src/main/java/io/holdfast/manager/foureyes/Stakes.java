@@ -173,7 +173,10 @@ public final class Stakes {
             }
             case "repository" -> new Thing(backups.records().repository(given).location(), given);
             case "policy" -> known(backups.records().all(BackupRecords.POLICY), "backup policy", given);
-            case "plan" -> replicas.identity(given).map(id -> new Thing(id, given)).orElseGet(() -> known(backups.records().all(BackupRecords.PLAN), "recovery plan", given));
+            case "plan" ->
+                replicas.identity(given)
+                        .map(id -> new Thing(id, given))
+                        .orElseGet(() -> known(backups.records().all(BackupRecords.PLAN), "recovery plan", given));
             default -> new Thing(given, given);
         };
     }
@@ -288,7 +291,8 @@ public final class Stakes {
                 + (withoutProof ? " --without-proof" : "")
                 + (beforeMillis == 0 ? "" : " --before " + Instant.ofEpochMilli(beforeMillis));
         // The command line and the console write these two differently.
-        return new Stake(command, body(context).put("withoutProof", withoutProof).put("before", beforeMillis));
+        return new Stake(
+                command, body(context).put("withoutProof", withoutProof).put("before", beforeMillis));
     }
 
     private @Nullable Stake planRemoval(Context context) {

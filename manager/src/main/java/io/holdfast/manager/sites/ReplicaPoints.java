@@ -109,7 +109,9 @@ public final class ReplicaPoints {
     /** Drops the notes of all but the replicas among these. */
     static void keepOnly(SiteRecords records, List<Vm> members) {
         Map<String, Noted> unused = records.all(SiteRecords.POINTS);
-        members.stream().filter(Vm::onStandby).forEach(vm -> unused.remove(vm.id().value()));
+        members.stream()
+                .filter(Vm::onStandby)
+                .forEach(vm -> unused.remove(vm.id().value()));
         unused.keySet().forEach(vm -> records.put(SiteRecords.POINTS, vm, null));
     }
 

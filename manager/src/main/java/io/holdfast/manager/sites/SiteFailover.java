@@ -9,7 +9,6 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.TaskText;
-import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.util.List;
 import java.util.Objects;

@@ -20,7 +20,8 @@ public record StoredSite(Ledger ledger, SecretBox box) {
     }
 
     public SiteWord word(String sealed) throws IOException {
-        return SiteWord.parseFrom(Pairing.bytes(peer().pairing().incoming(box, "word").open(sealed)));
+        return SiteWord.parseFrom(
+                Pairing.bytes(peer().pairing().incoming(box, "word").open(sealed)));
     }
 
     public void assertPairedBy(String sealedHello) throws IOException {
