@@ -28,7 +28,7 @@ final class InstallationTest {
                             "docs/guides/take-away.md"),
             "bookworm", List.of("docs/guides/restore-manager.md", "docs/guides/upgrade.md"));
 
-    private static final String LAST_RELEASE = "83c5c515";
+    private static final String LAST_RELEASE = "b79ea8f0";
 
     /** From bare servers on; Proxmox VE takes twice as many. */
     private static final int MOST_COMMANDS = 6;
