@@ -61,8 +61,7 @@ class ReleasedDatastoreTest {
             assertThat(keys.find(vm("payroll").keyId())).isEmpty();
 
             new KeyCustody(keys, box("new"), () -> 1)
-                    .unlock(RecoveryKey.read(
-                            Files.readString(directory.resolve("recovery.key")).strip()));
+                    .unlock(RecoveryKey.read(Files.readString(directory.resolve("recovery.key"))));
 
             assertDecrypts(keys, vm("payroll"));
         }

@@ -27,7 +27,8 @@ public final class RecoveryKey {
 
     /** Case, blanks and dashes do not count. The refusal never repeats what was typed. */
     public static RecoveryKey read(String typed) {
-        String text = typed.replaceAll("[\\h\\v-]", "").toUpperCase(Locale.ROOT);
+        // The dash comes first: before a dash, Java takes \v for the vertical tab alone.
+        String text = typed.replaceAll("[-\\h\\v]", "").toUpperCase(Locale.ROOT);
         if (text.matches(PREFIX + "[0-9A-F]{72}")) {
             RecoveryKey key = new RecoveryKey(HEX.parseHex(text, PREFIX.length(), text.length() - 2 * CHECK_BYTES));
             if (text.endsWith(key.check())) {
