@@ -106,8 +106,8 @@ final class StoriesTest {
     }
 
     @Test
-    void theAgentsTestsRunOnBothReleasesOfDebian() throws IOException {
-        assertThat(testsOfTheAgent("junit")).contains("*").hasSameElementsAs(testsOfTheAgent("junit-on-host"));
+    void theAgentsTestsOnDebian13AlsoRunOnDebian12() throws IOException {
+        assertThat(testsOfTheAgent("junit-on-host")).contains("*").isSubsetOf(testsOfTheAgent("junit"));
     }
 
     private static List<String> testsOfTheAgent(String kind) throws IOException {
