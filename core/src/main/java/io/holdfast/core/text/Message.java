@@ -589,8 +589,8 @@ public enum Message implements Wording {
     ALARM_SNAPSHOT_PLAN(WARNING, "The regular snapshots of {0} can't be taken: {1}", "无法为 {0} 创建定期快照：{1}"),
     ALARM_DATASTORE_FULL(
             ERROR,
-            "Datastore {0} has {1} % free space left. When it is full, every guest that writes there is paused. Delete volumes or snapshots, or enlarge it.",
-            "数据存储 {0} 仅剩 {1}% 可用空间。写满后，所有在其上写入的虚拟机都会暂停。请删除卷或快照，或扩容。"),
+            "Datastore {0} has {1} % free space left. When it is full, every guest that writes there is paused. Delete volumes, or enlarge it.",
+            "数据存储 {0} 仅剩 {1}% 可用空间。写满后，所有在其上写入的虚拟机都会暂停。请删除卷，或扩容。"),
     ALARM_KEYS_LOCKED(
             ERROR,
             "Keys are locked, so HA can't restart the encrypted virtual machines that need them. Running guests go on. Bring the key server back, or type \"holdfast encryption unlock\".",

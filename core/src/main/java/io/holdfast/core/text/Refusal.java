@@ -90,8 +90,8 @@ public enum Refusal implements Text {
             "{0} 是磁盘镜像，不是 ISO。请用它创建磁盘：\"vm create --image {0}\"。"),
     REJECT_VOLUME_IMAGE("Volume {0} is an image, which is only read. Use it as an ISO.", "卷 {0} 是只读镜像。请将其用作 ISO。"),
     REJECT_DATASTORE_FULL(
-            "Datastore {0} has too little free space for {1}: what is left belongs to the disks that are there. Delete volumes or snapshots, enlarge it, or use another one.",
-            "数据存储 {0} 的可用空间不足以创建 {1}：剩余空间留给现有磁盘。请删除卷或快照、扩容，或使用其他数据存储。"),
+            "Datastore {0} has too little free space for {1}: what is left belongs to the disks that are there. Delete volumes, enlarge it, or use another one.",
+            "数据存储 {0} 的可用空间不足以创建 {1}：剩余空间留给现有磁盘。请删除卷、扩容，或使用其他数据存储。"),
     REJECT_IMPORT_UNFINISHED(
             "A disk of {0} was still being made when its manager was lost. Create or restore the virtual machine again.",
             "管理节点丢失时，{0} 的某块磁盘尚未创建完成。请重新创建或恢复该虚拟机。"),
@@ -260,8 +260,8 @@ public enum Refusal implements Text {
             "The agent of {1} is too old to save the memory of {0}. Update it, or migrate the VM.",
             "{1} 的代理版本过旧，无法保存 {0} 的内存。请更新代理，或迁移该虚拟机。"),
     REJECT_MEMORY_ROOM(
-            "Datastore {1} has too little free space for the memory of {0}. Delete volumes or snapshots, or enlarge it.",
-            "数据存储 {1} 的可用空间不足以保存 {0} 的内存。请删除卷或快照，或进行扩容。"),
+            "Datastore {1} has too little free space for the memory of {0}. Delete volumes, or enlarge it.",
+            "数据存储 {1} 的可用空间不足以保存 {0} 的内存。请删除卷，或进行扩容。"),
     REJECT_SNAPSHOT_NEEDS(
             "Volume {0} holds a disk of snapshot {1} of {2}. Delete that snapshot first.",
             "卷 {0} 保存着 {2} 的快照 {1} 中的一块磁盘。请先删除该快照。"),

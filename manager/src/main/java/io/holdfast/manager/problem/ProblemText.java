@@ -252,8 +252,8 @@ public enum ProblemText implements ProblemKind {
             "无法访问数据存储 {1} 的卷 {0}：没有已连接的主机持有其租约。`holdfast datastore show {1}` 会显示原因；排除后请重试。若存储换了地址，请用 `holdfast datastore set {1}`；若已永久丢失，请用 `holdfast datastore forget {1}`。"),
     COPY_TOO_LARGE(
             409,
-            "Datastore {0} has too little room for {1}: the copy takes {2} MiB, and {3} MiB can be spared. Delete volumes or snapshots, enlarge it, or use another one.",
-            "数据存储 {0} 的空间不足以容纳 {1}：副本需要 {2} MiB，可用的只有 {3} MiB。请删除卷或快照、扩容，或使用其他数据存储。"),
+            "Datastore {0} has too little room for {1}: the copy takes {2} MiB, and {3} MiB can be spared. Delete volumes, enlarge it, or use another one.",
+            "数据存储 {0} 的空间不足以容纳 {1}：副本需要 {2} MiB，可用的只有 {3} MiB。请删除卷、扩容，或使用其他数据存储。"),
     COPY_NO_ROOM(
             409,
             "Volume {0} was given up before it filled datastore {1}, and begins again when there is more room. Make room there, or delete {2} to give the copy up. ({3})",
