@@ -180,11 +180,13 @@ final class DebianServer {
         powerOn();
     }
 
-    /** All its processes freeze. Its cables keep their carrier, and its BMC says on. */
+    /** All its processes freeze until it gets power anew. Its cables keep their carrier, and its BMC says on. */
     synchronized void hang() {
         Machine running = machine.orElseThrow(() -> new LabException(name() + " has no power"));
         fabric.mute(port(), Network.values());
         ProcessTable.stopAll(running.pidNamespace());
+        // After its watchdog's reset, a real server stays as silent for minutes. This one would be back in seconds.
+        watchdog.disarm();
         hung = true;
     }
 
