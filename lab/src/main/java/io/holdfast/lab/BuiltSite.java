@@ -149,7 +149,7 @@ final class BuiltSite extends LabSite {
 
     /** Of a site of the kind {@code DIRECTORY}. */
     Path directory() {
-        return lab.programs().mountPoint().resolve(name());
+        return lab.paths().mounts().resolve(name());
     }
 
     Kind kind() {

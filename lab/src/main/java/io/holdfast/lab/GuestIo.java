@@ -32,8 +32,10 @@ final class GuestIo implements SizesCase {
         Path console = LabPaths.INSIDE.root().resolve("plain.serial");
         Path log = LabPaths.INSIDE.log().resolve("plain-console.log");
         boolean kvm = lab.api().get("/hosts/host1").path("accelerator").asText().equalsIgnoreCase("kvm");
+        // There it is the same QEMU.
+        Machine host = lab.lab().host("host1").machine().orElseThrow();
         Process qemu = Shell.start(
-                LabPaths.INSIDE.log().resolve("plain.log"), plain(kvm, lab.file("plain.raw"), console, log));
+                LabPaths.INSIDE.log().resolve("plain.log"), host.inside(plain(kvm, lab.file("plain.raw"), console, log)));
         List<Long> ownMillis = new ArrayList<>();
         List<Long> plainMillis = new ArrayList<>();
         try (SizesGuest own = lab.start("own.raw", DISK_BYTES, Map.of(), Map.of());

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Where the {@link LabHost}s of a lab get libvirt, QEMU and their other programs. */
 enum HostPrograms {
-    /** From the Debian that HOLDFAST_HOST_RELEASE names, if it is set. QEMU then runs as libvirt-qemu. */
+    /** From Debian 13, or the release that HOLDFAST_HOST_RELEASE names. QEMU runs as libvirt-qemu. */
     OF_RELEASE,
     /** From this machine, so nothing has to be made. QEMU runs as root. Also for a lab without such hosts. */
     OF_MACHINE;
@@ -17,8 +17,7 @@ enum HostPrograms {
 
     /** Runs outside of the lab, which has no network for downloads. */
     void prepare(Programs programs, LabPaths paths) {
-        if (this == OF_MACHINE
-                || System.getenv().getOrDefault("HOLDFAST_HOST_RELEASE", "").isEmpty()) {
+        if (this == OF_MACHINE) {
             return;
         }
         Path home = programs.home();

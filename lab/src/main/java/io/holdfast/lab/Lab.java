@@ -66,7 +66,7 @@ public final class Lab {
         this.storage = new StorageServer(paths, fabric, options.vms());
         this.ceph = new CephServer(storage, programs.home());
         this.directory = options.storage() == LabOptions.Storage.DIRECTORY
-                ? Optional.of(new SharedDirectory(paths, programs, options.vms()))
+                ? Optional.of(new SharedDirectory(paths, options.vms()))
                 : Optional.empty();
         this.manager = managing.make(paths, fabric, programs);
         this.client = new ManagerClient(manager.address(), options.guarded());

@@ -37,6 +37,11 @@ record LabPaths(Path root) {
         return made(root.resolve("san"));
     }
 
+    /** What is mounted on or below this folder is seen by the hosts that boot later, and by their QEMU's user. */
+    Path mounts() {
+        return made(root.resolve("mounts"));
+    }
+
     /** The manager's state, configuration and log. */
     Path manager() {
         return made(root.resolve("manager"));

@@ -21,8 +21,8 @@ final class SharedDirectory {
     private final Path path;
 
     /** Mounts it. Only hosts that boot later see it. */
-    SharedDirectory(LabPaths paths, Programs programs, int vms) {
-        path = programs.mountPoint();
+    SharedDirectory(LabPaths paths, int vms) {
+        path = paths.mounts();
         String image = paths.san().resolve("directory.img").toString();
         Shell.run("truncate", "-s", String.valueOf(BYTES), image);
         Shell.run("mkfs.btrfs", "-q", "--mixed", image);

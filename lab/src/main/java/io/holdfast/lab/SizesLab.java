@@ -21,7 +21,7 @@ final class SizesLab {
 
     SizesLab(int hosts, Terminal terminal) throws IOException {
         Programs programs = Programs.here();
-        folder = programs.mountPoint();
+        folder = LabPaths.INSIDE.mounts();
         Path files = Files.createDirectories(LabPaths.INSIDE.san().resolve(DATASTORE));
         Shell.run("mount", "--bind", files.toString(), folder.toString());
         Files.copy(SizesGuest.initrd(programs), initrd());

@@ -42,7 +42,6 @@ final class TwoSites {
         Lab lab = new Lab(new LabOptions(4, 1, false, "standard"));
         lab.buildWithoutHosts();
         lab.agents(lab.programs().agent(Lab.AGENT_PROPERTIES));
-        Shell.run("mount", "-t", "tmpfs", "tmpfs", lab.programs().mountPoint().toString());
         return new TwoSites(
                 lab.fabric(),
                 watch -> new BuiltSite(lab, watch, watch.site().equals(SiteLinks.EAST) ? east : west, hosts));

@@ -16,6 +16,16 @@ final class HostFaultTest {
     private static final long LEASE_START_LIMIT_MILLIS = 25_000;
 
     @Test
+    void theHostsRunQemuAsTheChosenDebianDoes() {
+        LabHost host = SharedLab.busiest();
+
+        assertThat(host.run("cat", "/usr/lib/os-release"))
+                .contains("VERSION_CODENAME=" + System.getenv().getOrDefault("HOLDFAST_HOST_RELEASE", "trixie"));
+        assertThat(host.run("ps", "-o", "user:20=", "-C", "qemu-system-x86").lines())
+                .containsOnly("libvirt-qemu");
+    }
+
+    @Test
     void powerCutBringsTheVmsBackWithThePowerOffAsProof() {
         TrialResult result = SharedLab.after(SharedLab.call(Fault.POWER_CUT, SharedLab.busiest()));
 

@@ -11,20 +11,15 @@ mount -t proc proc /proc
 mount -t sysfs sysfs /sys
 # The lease keeper parks guests with its freezer. This group has no controllers, so libvirt leaves it alone.
 mount -t cgroup2 none /sys/fs/cgroup
-mkdir -p "$H"/{etc,etc.work,var,var.work,libvirt/{etc,lib,cache,log/qemu},fresh}
+mkdir -p "$H"/{libvirt/{etc,lib,cache,log/qemu},fresh} /run/lab/mounts
 system=
-if [ -e /run/lab/bin/system ]; then
-  system=$(</run/lab/bin/system)
-  # shellcheck source=/dev/null
-  . /run/lab/bin/programs
-  bash /run/lab/bin/use-system.sh "$system" "$H" "${FOLDERS[@]}"
-elif ! mount -t overlay overlay -o "lowerdir=/etc,upperdir=$H/etc,workdir=$H/etc.work" /etc 2>/dev/null; then
+[ ! -e /run/lab/bin/system ] || system=$(</run/lab/bin/system)
+# shellcheck source=/dev/null
+. /run/lab/bin/programs
+if ! bash /run/lab/bin/use-system.sh "${system:-/}" "$H" "${FOLDERS[@]}"; then
   # The lab's folder lies on a file system that can't carry an overlay (a container's own): memory does, and the host forgets at power-off what it wrote.
-  mount -t tmpfs tmpfs "$H/fresh" && mkdir "$H"/fresh/{e,ew,v,vw}
-  mount -t overlay overlay -o "lowerdir=/etc,upperdir=$H/fresh/e,workdir=$H/fresh/ew" /etc
-  mount -t overlay overlay -o "lowerdir=/var,upperdir=$H/fresh/v,workdir=$H/fresh/vw" /var
-else
-  mount -t overlay overlay -o "lowerdir=/var,upperdir=$H/var,workdir=$H/var.work" /var
+  mount -t tmpfs tmpfs "$H/fresh"
+  bash /run/lab/bin/use-system.sh "${system:-/}" "$H/fresh" "${FOLDERS[@]}"
 fi
 
 mkdir -p /etc/libvirt /var/lib/libvirt /var/cache/libvirt /var/log/libvirt /var/lib/holdfast /etc/holdfast
@@ -36,6 +31,7 @@ mount --bind "$H/libvirt/log" /var/log/libvirt
 mount -t tmpfs -o mode=755 tmpfs "$H/fresh"
 mkdir -p "$H"/fresh/{lock,libvirt,lab,holdfast,tmp}
 mount --bind /run/lab "$H/fresh/lab"
+mount --rbind /run/lab/mounts "$H/fresh/lab/mounts"
 mount -n --move "$H/fresh" /run
 cat /proc/sys/kernel/random/uuid >/run/boot-id
 
@@ -44,15 +40,10 @@ mount -t tmpfs -o mode=755 tmpfs "$dev"
 mkdir -p "$dev"/{pts,shm,net}
 for node in null zero full random urandom tty kvm fuse net/tun; do
   [ -e /dev/$node ] || continue
-  if [ -n "$system" ]; then
-    # Nodes of its own, since libvirt copies them for each QEMU and changes their owners.
-    cp -a /dev/$node "$dev/$node"
-    [ $node != kvm ] || { chgrp kvm "$dev/kvm" && chmod 660 "$dev/kvm"; }
-    continue
-  fi
-  : >"$dev/$node"
-  mount --bind /dev/$node "$dev/$node"
+  # Nodes of its own, since libvirt copies them for each QEMU and changes their owners.
+  cp -a /dev/$node "$dev/$node"
 done
+[ ! -e /dev/kvm ] || [ -z "$system" ] || { chgrp kvm "$dev/kvm" && chmod 660 "$dev/kvm"; }
 ln -s /proc/self/fd "$dev/fd"
 ln -s pts/ptmx "$dev/ptmx"
 : >"$dev/watchdog"
@@ -61,7 +52,7 @@ ln -s "$H/ipmi" "$dev/ipmi0"
 mount -t devpts -o newinstance,ptmxmode=0666 devpts "$dev/pts"
 mount -t tmpfs tmpfs "$dev/shm"
 # Libvirt expects to find each mount that the kernel lists below /dev.
-[ -z "$system" ] || umount -n --lazy /dev
+umount -n --lazy /dev
 mount -n --move "$dev" /dev
 
 hostname "host$n"
@@ -79,20 +70,21 @@ host_uuid = "$(sed 's/^\(........\)\(....\)\(....\)\(....\)/\1-\2-\3-\4-/' "$H/m
 log_outputs = "2:file:/var/log/libvirt/libvirtd.log"
 X
 cat >/etc/libvirt/qemu.conf <<X
+# All hosts share one kernel: its AppArmor profiles, its controllers, and the boot time by which libvirt forgets owners.
+security_driver = "none"
+cgroup_controllers = []
+remember_owner = 0
+# A container may not raise this limit.
+max_core = 0
+X
+[ -n "$system" ] || cat >>/etc/libvirt/qemu.conf <<X
 user = "root"
 group = "root"
 dynamic_ownership = 0
-remember_owner = 0
-security_driver = "none"
 namespaces = []
-cgroup_controllers = []
 X
-if [ -n "$system" ]; then
-  # docs/decisions/lab-hosts.md says why these differ from Debian's.
-  printf '%s\n' 'security_driver = "none"' 'cgroup_controllers = []' 'remember_owner = 0' 'max_core = 0' >/etc/libvirt/qemu.conf
-  # As systemd does: later mounts reach the namespace of each QEMU.
-  mount --make-rshared /
-fi
+# As systemd does: later mounts reach the namespace of each QEMU.
+[ -z "$system" ] || mount --make-rshared /
 # tini reaps each QEMU at once, as systemd does. Busybox sleeps for a second after each process that it has reaped, and
 # libvirt and the agent wait until a QEMU is gone.
 cat >/etc/inittab <<X

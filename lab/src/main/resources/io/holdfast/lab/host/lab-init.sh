@@ -10,6 +10,9 @@ mount --make-rprivate /
 mount -t tmpfs -o mode=755 tmpfs /run
 mkdir -p /run/lock /run/lab
 mount --bind "$instance" /run/lab
+# QEMU's user reads kernels and disks there.
+umask 022
+chmod -R a+rX /run/lab
 mount -t sysfs sysfs /sys
 # The disks of the lab's storage server: in memory, so that the machine's own disk does not set the pace of a flush.
 mkdir -p /run/lab/san
