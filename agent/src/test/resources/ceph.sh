@@ -41,6 +41,8 @@ mon_data_avail_crit = 0
 public_addr = $address
 osd_data = $dir/\$name
 osd_objectstore = memstore
+# Debian 13's default is relative, and right only for a daemon that starts in /.
+osd_class_dir = $(echo /usr/lib/*/rados-classes)
 osd_op_queue = wpq
 osd_client_watch_timeout = 300
 osd_op_num_shards = 1

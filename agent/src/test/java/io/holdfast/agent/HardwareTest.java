@@ -378,6 +378,8 @@ class HardwareTest {
         var environment = DomainXml.Environment.of("host-" + side.number(), false, emulator, side.welcome());
         String xml = DomainXml.of(start, environment).replace("shop-" + start.getVmId(), "shop");
         Path file = Files.writeString(directory.resolve("older.xml"), xml);
+        // An agent gives the disk to QEMU's user.
+        Files.setPosixFilePermissions(directory.resolve("net/disk.img"), PosixFilePermissions.fromString("rw-rw-rw-"));
         assertThat(side.host().run("virsh", "create", file.toString())).contains("created");
         awaitState(side, VmState.VM_RUNNING);
     }

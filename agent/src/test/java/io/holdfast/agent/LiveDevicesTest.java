@@ -161,6 +161,8 @@ class LiveDevicesTest {
     @Order(2)
     void anAdapterJoinsAPortGroupInItsOldSlot() throws Exception {
         shell("bash " + Path.of("src/test/resources/switch.sh").toAbsolutePath() + " start");
+        // Only an agent that has made a switch reads Open vSwitch.
+        Files.createDirectories(directory.resolve("agent/state/switches"));
         shell("ovs-vsctl add-br hfp-office -- set Bridge hfp-office datapath_type=netdev");
         done(change("jumbo", true));
 

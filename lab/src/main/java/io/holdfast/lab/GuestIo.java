@@ -35,7 +35,8 @@ final class GuestIo implements SizesCase {
         // There it is the same QEMU.
         Machine host = lab.lab().host("host1").machine().orElseThrow();
         Process qemu = Shell.start(
-                LabPaths.INSIDE.log().resolve("plain.log"), host.inside(plain(kvm, lab.file("plain.raw"), console, log)));
+                LabPaths.INSIDE.log().resolve("plain.log"),
+                host.inside(plain(kvm, lab.file("plain.raw"), console, log)));
         List<Long> ownMillis = new ArrayList<>();
         List<Long> plainMillis = new ArrayList<>();
         try (SizesGuest own = lab.start("own.raw", DISK_BYTES, Map.of(), Map.of());

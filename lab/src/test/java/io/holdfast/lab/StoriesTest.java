@@ -107,7 +107,7 @@ final class StoriesTest {
 
     @Test
     void theAgentsTestsOnDebian13AlsoRunOnDebian12() throws IOException {
-        assertThat(testsOfTheAgent("junit-on-host")).contains("*").isSubsetOf(testsOfTheAgent("junit"));
+        assertThat(testsOfTheAgent("junit-on-host")).contains("*").hasSameElementsAs(testsOfTheAgent("junit"));
     }
 
     private static List<String> testsOfTheAgent(String kind) throws IOException {
