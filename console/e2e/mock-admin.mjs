@@ -15,6 +15,7 @@ const settings = {
   storageWaitMillis: 30_000,
   patienceMillis: 15_000,
   powerOnAfterFence: true,
+  powerOffOnHang: false,
   cpuOvercommit: 4,
   memoryOvercommit: 1,
   brake: { sharePercent: 33, minimumHosts: 2, windowMillis: 60_000 },

@@ -46,6 +46,7 @@ export const settingGroups: Record<string, readonly Setting[]> = {
     { key: "storageWaitMillis", range: [5, 3600], unit: "seconds" },
     { key: "startTimeoutMillis", range: [1, 600], unit: "seconds" },
     { key: "powerOnAfterFence", isFlag: true, hasHelp: true },
+    { key: "powerOffOnHang", isFlag: true, hasHelp: true },
     { key: "acceptWithoutWatchdog", isFlag: true, hasHelp: true },
   ],
   brake: [

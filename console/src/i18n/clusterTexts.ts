@@ -113,6 +113,8 @@ export const clusterEn = {
     patienceMillisHelp: "Where nothing tells why a host is cut off, HA waits so long before it ends its guests.",
     powerOnAfterFence: "Switch a fenced host on again",
     powerOnAfterFenceHelp: "A host that HA has switched off twice in a day stays off.",
+    powerOffOnHang: "Switch a hung host off at once",
+    powerOffOnHangHelp: "Saves about 5 s. But a busy BMC can make a healthy host look hung during a network pause.",
     profile: "Lease profile",
     profileHelp:
       "A longer one outlasts longer outages of storage and manager together. A failover without a BMC takes longer then.",
@@ -310,6 +312,8 @@ export const clusterZh: typeof clusterEn = {
     patienceMillisHelp: "无法判断主机失联的原因时，高可用先等待这段时间，再终止其上的虚拟机。",
     powerOnAfterFence: "隔离后自动开机",
     powerOnAfterFenceHelp: "一天内被高可用断电两次的主机将保持关机。",
+    powerOffOnHang: "主机卡死时立即断电",
+    powerOffOnHangHelp: "可节省约 5 秒。但网络中断期间，繁忙的 BMC 可能使健康的主机被误判为卡死。",
     profile: "租约配置",
     profileHelp: "较长的配置能容忍存储与管理节点同时中断更久，但没有 BMC 时故障切换也更慢。",
     acceptWithoutWatchdog: "允许重启无看门狗主机上的虚拟机",

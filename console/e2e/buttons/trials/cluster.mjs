@@ -230,9 +230,10 @@ export async function pauseAndSettings({ person, manager }) {
   await person.labelled(person.text("thing.changeOf", { what: person.text("clusterSettings.failures") })).click();
   await person.fill({ "clusterSettings.patienceMillis": 20 });
   await person.field("clusterSettings.powerOnAfterFence").click();
+  await person.field("clusterSettings.powerOffOnHang").click();
   await person.submit("ClusterSettings PATCH /clusters/{cluster}");
-  const { patienceMillis, powerOnAfterFence } = await manager.get(cluster);
-  assert.deepEqual([patienceMillis, powerOnAfterFence], [20_000, false]);
+  const { patienceMillis, powerOnAfterFence, powerOffOnHang } = await manager.get(cluster);
+  assert.deepEqual([patienceMillis, powerOnAfterFence, powerOffOnHang], [20_000, false, true]);
 }
 
 export async function newCluster({ person, manager }) {

@@ -5351,6 +5351,7 @@ components:
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         patienceMillis: {type: integer, minimum: 3000, maximum: 300000, description: 'How long a host may be cut off before HA ends its guests, where nothing tells why (default 15000)'}
         powerOnAfterFence: {type: boolean, description: 'A host that HA has switched off is switched on again, unless that happened twice in a day (default true)'}
+        powerOffOnHang: {type: boolean, description: 'A silent host is switched off 2 s after its sign of life has stopped (default false)'}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         hostMemory: {$ref: '#/components/schemas/HostMemory'}
@@ -5378,6 +5379,7 @@ components:
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         patienceMillis: {type: integer, minimum: 3000, maximum: 300000, description: 'How long a host may be cut off before HA ends its guests, where nothing tells why (default 15000)'}
         powerOnAfterFence: {type: boolean, description: 'A host that HA has switched off is switched on again, unless that happened twice in a day (default true)'}
+        powerOffOnHang: {type: boolean, description: 'A silent host is switched off 2 s after its sign of life has stopped (default false)'}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         hostMemory: {$ref: '#/components/schemas/HostMemory'}
@@ -5441,6 +5443,7 @@ components:
         storageWaitMillis: {type: integer, minimum: 5000, maximum: 3600000, description: "How long guests wait on a host that alone is silent on a datastore, and how long hosts are waited for after a common outage"}
         patienceMillis: {type: integer, minimum: 3000, maximum: 300000, description: 'How long a host may be cut off before HA ends its guests, where nothing tells why (default 15000)'}
         powerOnAfterFence: {type: boolean, description: 'A host that HA has switched off is switched on again, unless that happened twice in a day (default true)'}
+        powerOffOnHang: {type: boolean, description: 'A silent host is switched off 2 s after its sign of life has stopped (default false)'}
         cpuOvercommit: {type: number, minimum: 0.1, maximum: 100, description: Virtual cores per physical core}
         memoryOvercommit: {type: number, minimum: 0.1, maximum: 10}
         hostMemory: {$ref: '#/components/schemas/HostMemory'}

@@ -110,10 +110,16 @@ public sealed interface Event {
      *
      * @param sign the host's sign of life: a value in the BMC that changes only while the lease keeper works
      */
-    record PowerRead(Now now, HostId host, OperationId operation, PowerState power, String detail, int sign)
+    record PowerRead(
+            Now now, HostId host, OperationId operation, PowerState power, String detail, int sign, long tookMillis)
             implements Event {
         /** The BMC shows no sign of life, or was not asked for one. */
         public static final int NO_SIGN = -1;
+
+        /** Of a read that may have taken any time. */
+        public PowerRead(Now now, HostId host, OperationId operation, PowerState power, String detail, int sign) {
+            this(now, host, operation, power, detail, sign, Long.MAX_VALUE);
+        }
 
         /** Without a sign of life. */
         public PowerRead(Now now, HostId host, OperationId operation, PowerState power, String detail) {

@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.patience.Stalls;
 import io.holdfast.core.renewals.UnseenRenewals;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -14,18 +15,22 @@ import org.pcollections.TreePMap;
  * @param granted the latest grant for each lease
  * @param neverHeld leases, as host/datastore, that their host has not got in this boot, and since when that is seen
  * @param unseen renewals that observers do not show
+ * @param graced by host/datastore, the latest grant with a grace for a guest that is never parked
+ * @param stalls by host/datastore
  */
 public record LeaseMemory(
         long ledSinceNanos,
         PSortedMap<HostId, PSortedMap<DatastoreId, Long>> granted,
         PSortedMap<String, Long> neverHeld,
-        UnseenRenewals unseen) {
+        UnseenRenewals unseen,
+        PSortedMap<String, Long> graced,
+        PSortedMap<String, Stalls> stalls) {
     /** Of a leader that has looked for no copies yet. */
     public LeaseMemory(
             long ledSinceNanos,
             PSortedMap<HostId, PSortedMap<DatastoreId, Long>> granted,
             PSortedMap<String, Long> neverHeld) {
-        this(ledSinceNanos, granted, neverHeld, UnseenRenewals.NONE);
+        this(ledSinceNanos, granted, neverHeld, UnseenRenewals.NONE, TreePMap.empty(), TreePMap.empty());
     }
 
     /** Of a leader that took over at this instant. */
@@ -47,17 +52,38 @@ public record LeaseMemory(
     public LeaseMemory withGrant(HostId host, DatastoreId datastore, long nanos) {
         // Never backwards: events are not taken in the order of their instants.
         long latest = Math.max(nanos, grantedNanos(host, datastore));
-        return new LeaseMemory(ledSinceNanos, granted.plus(host, of(host).plus(datastore, latest)), neverHeld, unseen);
+        return new LeaseMemory(
+                ledSinceNanos, granted.plus(host, of(host).plus(datastore, latest)), neverHeld, unseen, graced, stalls);
     }
 
     /** With other leases that were never held. */
     public LeaseMemory withNeverHeld(PSortedMap<String, Long> other) {
-        return new LeaseMemory(ledSinceNanos, granted, other, unseen);
+        return new LeaseMemory(ledSinceNanos, granted, other, unseen, graced, stalls);
     }
 
     /** After another look for copies. */
     public LeaseMemory with(UnseenRenewals other) {
-        return new LeaseMemory(ledSinceNanos, granted, neverHeld, other);
+        return new LeaseMemory(ledSinceNanos, granted, neverHeld, other, graced, stalls);
+    }
+
+    /** With one more grant that has a grace. */
+    public LeaseMemory withGrace(String lease, long nanos) {
+        return new LeaseMemory(
+                ledSinceNanos,
+                granted,
+                neverHeld,
+                unseen,
+                graced.plus(lease, Math.max(nanos, gracedNanos(lease))),
+                stalls);
+    }
+
+    /** No grant with such a grace is later. */
+    public long gracedNanos(String lease) {
+        return graced.getOrDefault(lease, ledSinceNanos);
+    }
+
+    public LeaseMemory withStalls(String lease, Stalls other) {
+        return new LeaseMemory(ledSinceNanos, granted, neverHeld, unseen, graced, stalls.plus(lease, other));
     }
 
     private PSortedMap<DatastoreId, Long> of(HostId host) {

@@ -135,7 +135,7 @@ class FailoverTest {
 
     @Test
     void hungHostIsPoweredOffByForceAndReadBack() {
-        world.bmcs.showSigns();
+        world.bmcs.trustSigns();
         victims = world.on(1);
         world.at(1).managementCut = true;
         world.at(1).storageCut = true;

@@ -28,6 +28,18 @@ final class FakeBmcs {
         survey();
     }
 
+    /** The cluster switches a host off as soon as its sign has stopped. */
+    void trustSigns() {
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPowerOffOnHang(true)));
+        showSigns();
+    }
+
+    /** The BMC takes the sign again. */
+    void thaw(HostId host) {
+        frozen.remove(host);
+    }
+
     /** The sign stands still, although the host is well. */
     void freeze(HostId host) {
         frozen.add(host);
@@ -75,6 +87,6 @@ final class FakeBmcs {
         int sign = power == PowerState.ON
                 ? signs.getOrDefault(machine.id, Event.PowerRead.NO_SIGN)
                 : Event.PowerRead.NO_SIGN;
-        return new Event.PowerRead(world.now(), host.id, operation, power, "", sign);
+        return new Event.PowerRead(world.now(), host.id, operation, power, "", sign, world.bmcMillis);
     }
 }

@@ -13,7 +13,7 @@ class FencedHostTest {
 
     private void hangs(FakeHost hung) {
         hung.watchdogArmed = false;
-        world.bmcs.showSigns();
+        world.bmcs.trustSigns();
         hung.agent = false;
         hung.managementCut = true;
     }

@@ -132,6 +132,8 @@ class GateTest {
     @Test
     void oneFreePlaceCostsOneHostItsAccessToCeph() {
         world = full(6, 29, CEPH);
+        world.hosts.values().forEach(host -> host.watchdogArmed = false);
+        world.run(1000);
         world.lockOutMillis = 2000;
         pause(world, 60_000, hosts(world, 1, 5));
         assertThat(world.sent(Command.LockOut.class)).hasSize(1);
@@ -174,9 +176,9 @@ class GateTest {
         world = World.withDefaults(3, 1, CEPH);
         world.told = (_, report) -> Told.withServices(report, 4L << 30);
         world.storageDead = true;
+        world.at(1).watchdogArmed = false;
         world.bmcs.showSigns();
         world.at(1).agent = false;
-        world.at(1).watchdogArmed = false;
         cut(true, world.at(1));
         world.run(30_000);
         assertThat(world.sent(Command.LockOut.class)).isNotEmpty();

@@ -168,7 +168,7 @@ final class Invariants {
             case Proof.LockedOut locked -> locked.datastore().equals(datastore);
             case Proof.LeaseExpired expired ->
                 expired.datastore().equals(datastore)
-                        && state.datastores().get(datastore).expiryProves()
+                        && state.datastores().get(datastore).expirySuffices()
                         && placement.generationOn(datastore) > 0
                         && expired.generation() >= placement.generationOn(datastore)
                         && expired.unchangedMillis() >= expired.boundMillis();

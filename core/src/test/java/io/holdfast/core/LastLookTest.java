@@ -231,7 +231,7 @@ class LastLookTest {
         world.addSecondDatastore();
         loseSecondDatastore();
         world.run(10_000);
-        world.bmcs.showSigns();
+        world.bmcs.trustSigns();
         world.at(1).managementCut = true;
         world.at(1).agent = false;
         world.until(10_000, () -> !world.at(1).power);

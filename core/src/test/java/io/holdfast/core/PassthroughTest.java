@@ -150,7 +150,9 @@ class PassthroughTest {
         start(1);
         world.at(1).bmcDead = true;
         world.at(1).powerOff();
-        world.until(30_000, () -> !world.placement(1).live());
+        assertThat(world.until(60_000, () -> !world.placement(1).live()))
+                .as("grace and expiry")
+                .isBetween(38_000L, 40_000L);
     }
 
     @Test
@@ -271,5 +273,17 @@ class PassthroughTest {
         world.greeted = hello -> hello;
         world.restartManager();
         world.until(60_000, () -> world.on(1).size() == 2);
+    }
+
+    @Test
+    void checkWarnsOfAVmThatEndsMoreSlowlyThanTheWatchdogAllows() {
+        equip(1, FIRST);
+        Vm large = World.machine(1)
+                .withRequested(RequestedState.STOPPED)
+                .but()
+                .memoryBytes(21L << 30)
+                .build();
+        assertThat(ask(new Request.AddVm(asking(large, "gpu")))).isEmpty();
+        assertThat(Told.findings(world)).contains(Finding.PASSTHROUGH_ENDS_SLOWLY);
     }
 }

@@ -107,7 +107,7 @@ class PatienceTest {
 
     @Test
     void aHostWhoseSignOfLifeHasStoppedIsSwitchedOffAtOnce() {
-        world.bmcs.showSigns();
+        world.bmcs.trustSigns();
         List<VmId> vms = world.on(1);
         world.at(1).agent = false;
         cut(true, world.at(1));

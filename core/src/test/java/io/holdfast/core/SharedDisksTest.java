@@ -2,13 +2,16 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Message;
@@ -114,8 +117,9 @@ class SharedDisksTest {
         runPair();
         FakeHost host = hostOf(1);
         host.managementCut = true;
+        world.request(new Request.SetAdminState(freeHost(), AdminState.DISABLED));
         host.storageCut = true;
-        world.until(10_000, () -> !host.parked.isEmpty());
+        world.until(34_000, () -> !host.parked.isEmpty());
         host.managementCut = false;
         host.storageCut = false;
         world.until(60_000, () -> world.placement(1).run() == 2);
@@ -166,5 +170,37 @@ class SharedDisksTest {
         world.run(10_000);
         assertThat(world.state.recoveries().get(World.vm(2)).waiting().reason())
                 .isEqualTo(Waiting.Reason.AGENT_TOO_OLD);
+    }
+
+    @Test
+    void membersOutlastHalfAMinuteWithoutAnyNetwork() {
+        runPair();
+        PatienceTest.pause(world, 30_000, PatienceTest.hosts(world, 1, 3));
+        PatienceTest.unharmed(world);
+        assertThat(Told.findings(world)).contains(Finding.SHARED_DISK_NOT_PARKED, Finding.WRITES_IN_FLIGHT);
+    }
+
+    @Test
+    void everyLeaderCountsTheGraceUntilItHasRunOut() {
+        runPair();
+        FakeHost host = hostOf(1);
+        assertThat(world.state.facts().get(freeHost()).gracedOn()).isEmpty();
+        assertThat(ask(new Request.StopVm(World.vm(1), true, 0))).isNull();
+        world.run(1000);
+        world.restartManager();
+        world.run(29_000);
+        assertThat(world.database.stored.facts().get(host.id).gracedOn()).containsExactly(FakeHost.STORE);
+        world.until(3000, () -> world.state.facts().get(host.id).gracedOn().isEmpty());
+    }
+
+    @Test
+    void aPartnerHearsOfAnEndOnlyAfterTheWritesInFlight() {
+        assertThat(ask(new Request.ChangeDatastore(
+                        new Datastore(FakeHost.STORE, "store", World.ISCSI, null, true, 30_000))))
+                .isNull();
+        runPair();
+        assertThat(ask(new Request.FenceVm(World.vm(1), 0, true, true))).isNull();
+        assertThat(world.until(60_000, () -> GuestFences.hasEnded(world.state, World.vm(1), 1)))
+                .isBetween(30_000L, 31_000L);
     }
 }

@@ -60,7 +60,7 @@ final class BenchCommand implements Callable<Integer> {
                 names = "--cases",
                 split = ",",
                 description =
-                        "which cases (default: all). On iscsi: bmc, hang, hang-no-sign, lease-only, rack, agent-killed; outlets only by name, and alone. On ceph: lease-only or lock-out, rack. On nfs: lease-only")
+                        "which cases (default: all). On iscsi: bmc, hang, hang-power-off, hang-no-sign, lease-only, rack, agent-killed; outlets only by name, and alone. On ceph: lease-only or lock-out, rack. On nfs: lease-only")
         List<String> cases = List.of();
 
         @Option(names = "--storage", description = "iscsi (default), ceph or nfs")

@@ -87,7 +87,7 @@ final class Demo {
         terminal.line("");
         Table table = Table.of("THE HOST", "ITS BMC", "ITS VMS START WHEN", "TRY");
         table.row("is switched off", "says off", "the BMC has said so", "--fault power-cut");
-        table.row("hangs", "says on", "its sign of life has stopped, and it is switched off", "--fault hang");
+        table.row("hangs", "says on", "its sign of life has stopped, and its lease expires", "--fault hang");
         table.row("has lost power", "is dead too", "its lease has expired", "--fault power-loss");
         table.print(terminal, "");
         terminal.line("");

@@ -47,7 +47,9 @@ final class FailoverBench {
         BMC(Fault.POWER_CUT),
         /** The host is frozen; its BMC says on, and the sign of life in it stops. */
         HANG(Fault.HANG),
-        /** The same with a BMC that shows no sign of life. */
+        /** The same in a cluster that is set to switch a hung host off at once. */
+        HANG_POWER_OFF(Fault.HANG),
+        /** A hang with a BMC that shows no sign of life. */
         HANG_NO_SIGN(Fault.HANG),
         /** Host and BMC lose their power. */
         LEASE_ONLY(Fault.POWER_LOSS),
@@ -156,10 +158,11 @@ final class FailoverBench {
         Cluster cluster = session.cluster();
         List<LabHost> hosts = cluster.busiest(one == Case.RACK ? (options.hosts() + 1) / 2 : 1);
         LabHost host = hosts.getFirst();
-        boolean fences = one == Case.HANG && cluster.showsSigns();
+        boolean fences = one == Case.HANG_POWER_OFF && cluster.showsSigns();
         if (one.fault == Fault.HANG && cluster.showsSigns()) {
-            cluster.signOfLife(host, fences);
+            cluster.signOfLife(host, one != Case.HANG_NO_SIGN);
         }
+        lab.client().patch("/clusters/" + Cluster.CLUSTER, Map.of("powerOffOnHang", fences));
         if (fences && !fenced.isEmpty()) {
             // It counts the hosts that the trials before have had fenced.
             lab.client().post("/clusters/" + Cluster.CLUSTER + "/actions/release-brake", Map.of());

@@ -27,6 +27,8 @@ final class PassthroughStory {
     private static final String VM = "quotes";
 
     /** A {@link SectorGuest}. It has no device at first, and so shows when a guest is parked. */
+    private static final long GRACE_MILLIS = 30_000;
+
     private static final String NEIGHBOUR = "neighbour";
 
     /** An exit to KVM is slow on an emulated host, so the guest probes and prints little. */
@@ -230,6 +232,8 @@ final class PassthroughStory {
         first.pull(Network.MANAGEMENT, Network.STORAGE);
         // Its host can't hear this any more. It keeps HA from restarting the neighbour.
         type("vm stop " + NEIGHBOUR + " --force");
+        Waiting.pause(GRACE_MILLIS);
+        require(!first.qemus().equals(plain.pid()), VM + " has not outlasted the grace of its lease");
         Waiting.pause(KvmCluster.LOSS_MILLIS);
         Waiting.until(plain::frozen, 2000, 4L * KvmCluster.LOSS_MILLIS, () -> NEIGHBOUR + " is not parked");
         // By then the keeper has proven both runs harmless, or the watchdog has struck.

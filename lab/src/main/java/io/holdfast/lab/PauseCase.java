@@ -32,6 +32,7 @@ record PauseCase(String name, Place place, Away away, int seconds) {
         ONE_HOST,
         ONE_HOST_WITH_SIGN,
         ONE_HOST_WITHOUT_HA,
+        ONE_HOST_UNTIL_ONE_LEAVES,
         RACK,
         BOND_MEMBER,
         PORT_BY_PORT
@@ -59,6 +60,7 @@ record PauseCase(String name, Place place, Away away, int seconds) {
             new PauseCase("both-60s-ceph", Place.CEPH, Away.BOTH_NETWORKS, 60),
             new PauseCase("one-host-3s-ceph", Place.CEPH, Away.ONE_HOST, 3),
             new PauseCase("one-host-12s-ceph", Place.CEPH, Away.ONE_HOST, 12),
+            new PauseCase("one-leaves-ceph", Place.CEPH, Away.ONE_HOST_UNTIL_ONE_LEAVES, 0),
             new PauseCase("storage-10s-san", Place.SAN, Away.STORAGE, 10),
             new PauseCase("storage-5min-san", Place.SAN, Away.STORAGE, 300),
             new PauseCase("both-60s-san", Place.SAN, Away.BOTH_NETWORKS, 60),
@@ -88,6 +90,9 @@ record PauseCase(String name, Place place, Away away, int seconds) {
 
     /** @param trial from 1; chooses among the variants of the fault */
     PauseTrial.Result run(PausedCluster cluster, int trial) {
+        if (away == Away.ONE_HOST_UNTIL_ONE_LEAVES) {
+            return new OneLeaves(cluster).run(() -> begin(cluster, trial));
+        }
         PauseTrial pause = new PauseTrial(cluster);
         long millis = seconds * 1000L;
         if (away != Away.STORAGE_AND_LEADER) {
@@ -117,7 +122,7 @@ record PauseCase(String name, Place place, Away away, int seconds) {
             case BOTH_HOST_BY_HOST -> Outage.endingHostByHost(lab, 20, Network.MANAGEMENT, Network.STORAGE);
             case PORT_BY_PORT -> Outage.endingHostByHost(lab, 3, Network.MANAGEMENT, Network.BUSINESS);
             case CABLES_OF_ONE_HOST -> Outage.ofCables(cluster.busiest(1), Network.MANAGEMENT, Network.STORAGE);
-            case ONE_HOST -> oneHost(cluster, false);
+            case ONE_HOST, ONE_HOST_UNTIL_ONE_LEAVES -> oneHost(cluster, false);
             case ONE_HOST_WITH_SIGN -> oneHost(cluster, true);
             // With a sign of life, HA would wait as long even if it were not paused.
             case ONE_HOST_WITHOUT_HA -> withoutHa(lab, trial, () -> oneHost(cluster, false));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The real manager and agents on a real Ceph, from adding the pool to a failover by lock-out. */
+/** The real manager and agents on a real Ceph, from adding the pool to a failover. */
 @ExtendWith(SharedLab.class)
 final class CephFailoverTest {
     /** The agent's tests own the smallest guest. */
@@ -49,7 +49,7 @@ final class CephFailoverTest {
     }
 
     @Test
-    void vmOfAHostThatLostPowerAndBmcComesBackAfterALockOut() throws IOException {
+    void vmOfAHostThatLostPowerAndBmcComesBackWithItsFormerClientBlocklisted() throws IOException {
         done(
                 "datastore",
                 "add",
@@ -97,7 +97,7 @@ final class CephFailoverTest {
 
         SharedLab.lab().apply(SharedLab.call(Fault.POWER_LOSS, second));
         assertThat(awaitRun(3)).isNotSameAs(second);
-        assertThat(text("/events?limit=200")).contains("Ceph blocklist " + second.address(Network.STORAGE));
+        ceph("ceph osd blocklist ls | grep -F " + second.address(Network.STORAGE) + ":");
         // Until then the manager would switch it off again, as soon as its BMC answers.
         await(
                 "its VMs on iSCSI have a proof too",

@@ -226,6 +226,8 @@ final class ClusterTrials {
         trials.await("/clusters/branch", "/hardwareAction", "evacuate");
         trials.type("cluster set branch --patience-millis 21000 --power-on-after-fence false", "branch");
         trials.await("/clusters/branch", "/powerOnAfterFence", "false");
+        trials.type("cluster set branch --power-off-on-hang true", "branch");
+        trials.await("/clusters/branch", "/powerOffOnHang", "true");
         trials.type("cluster show branch", "+ 2 %", "10.0.9.0/24", "5000 ms", "21000 ms");
         trials.type("cluster list", "default", "branch");
         trials.type("cluster show branch", "branch");

@@ -349,6 +349,14 @@ public final class ClusterCommands implements Runnable {
         @Nullable
         Boolean powerOnAfterFence;
 
+        @Option(
+                names = "--power-off-on-hang",
+                paramLabel = "true|false",
+                arity = "1",
+                description = "switch a silent host off 2 s after its sign of life has stopped")
+        @Nullable
+        Boolean powerOffOnHang;
+
         @Option(names = "--cpu-overcommit", paramLabel = "RATIO", description = "vCPUs per physical core")
         @Nullable
         Double cpuOvercommit;
@@ -405,6 +413,7 @@ public final class ClusterCommands implements Runnable {
                     .storageWaitMillis(storageWaitMillis)
                     .patienceMillis(patienceMillis)
                     .powerOnAfterFence(powerOnAfterFence)
+                    .powerOffOnHang(powerOffOnHang)
                     .cpuOvercommit(cpuOvercommit)
                     .memoryOvercommit(memoryOvercommit)
                     .hostMemory(Given.object(hostMemory()))
@@ -463,6 +472,9 @@ public final class ClusterCommands implements Runnable {
                 .add(
                         "powerOnAfterFence",
                         cluster.hasPowerOnAfterFence() ? View.yesNo(session, cluster.powerOnAfterFence()) : Cell.of(""))
+                .add(
+                        "powerOffOnHang",
+                        cluster.hasPowerOffOnHang() ? View.yesNo(session, cluster.powerOffOnHang()) : Cell.of(""))
                 .add("cpuOvercommit", View.text(cluster.cpuOvercommit()))
                 .add("memoryOvercommit", View.text(cluster.memoryOvercommit()))
                 .add("hostMemory", HostMemoryOptions.shown(session, cluster.hostMemory()))

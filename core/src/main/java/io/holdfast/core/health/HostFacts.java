@@ -1,6 +1,7 @@
 package io.holdfast.core.health;
 
 import io.holdfast.core.cpu.Architecture;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param slotKey number of the oldest key whose seal counts on the host's lease slots; 0: slots without a seal count
  * @param granted a leader may have given it grants in this boot; stored before the first one
  * @param graced the same for grants with a grace, on shared paths
+ * @param gracedOn the datastores on which a grace for a guest that is never parked may still hold
  * @param cpu as it last told; null: it never has, or it emulates
  * @param cpuOfThisBoot it has told that since its last boot, which may have brought another kernel or microcode
  * @param architecture as in {@link Hello}
@@ -39,12 +41,14 @@ public record HostFacts(
         long slotKey,
         boolean granted,
         boolean graced,
+        List<DatastoreId> gracedOn,
         @Nullable HostCpu cpu,
         boolean cpuOfThisBoot,
         PowerFacts power,
         String architecture) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
+        gracedOn = List.copyOf(gracedOn);
     }
 
     /** Of a host that has not told its CPU. */
@@ -78,6 +82,7 @@ public record HostFacts(
                 slotKey,
                 granted,
                 graced,
+                List.of(),
                 null,
                 false,
                 PowerFacts.NONE,
@@ -101,6 +106,7 @@ public record HostFacts(
                 slotKey,
                 granted,
                 graced,
+                gracedOn,
                 cpu,
                 cpuOfThisBoot,
                 power,
@@ -124,6 +130,7 @@ public record HostFacts(
                 slotKey,
                 granted,
                 graced,
+                gracedOn,
                 cpu,
                 cpuOfThisBoot,
                 power,
@@ -147,6 +154,7 @@ public record HostFacts(
                 slotKey,
                 granted,
                 graced,
+                gracedOn,
                 cpu,
                 cpuOfThisBoot,
                 power,
@@ -170,6 +178,7 @@ public record HostFacts(
                 other,
                 granted,
                 graced,
+                gracedOn,
                 cpu,
                 cpuOfThisBoot,
                 power,
@@ -193,6 +202,30 @@ public record HostFacts(
                 slotKey,
                 true,
                 graced || grace,
+                gracedOn,
+                cpu,
+                cpuOfThisBoot,
+                power,
+                architecture);
+    }
+
+    public HostFacts withGracedOn(List<DatastoreId> other) {
+        return new HostFacts(
+                host,
+                bootId,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                agentVersion,
+                watchdogArmed,
+                watchdogTimeoutMillis,
+                machine,
+                lockOuts,
+                formerLease,
+                slotKey,
+                granted,
+                graced,
+                other,
                 cpu,
                 cpuOfThisBoot,
                 power,
@@ -216,6 +249,7 @@ public record HostFacts(
                 slotKey,
                 granted,
                 graced,
+                gracedOn,
                 told,
                 true,
                 power,
@@ -239,6 +273,7 @@ public record HostFacts(
                 slotKey,
                 granted,
                 graced,
+                gracedOn,
                 cpu,
                 cpuOfThisBoot,
                 other,

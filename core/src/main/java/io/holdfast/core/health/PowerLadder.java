@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param asked the read that has not been answered yet, or null
  * @param askedNanos when the latest read was asked
  * @param last the latest answer, or null
+ * @param reached the BMC has answered some read
  * @param answeredNanos when it came
  * @param firstOffAskedNanos when the first of an unbroken row of reads that said off was asked; 0: the last did not say
  *     off
@@ -25,6 +26,7 @@ public record PowerLadder(
         @Nullable OperationId asked,
         long askedNanos,
         @Nullable PowerState last,
+        boolean reached,
         long answeredNanos,
         long firstOffAskedNanos,
         int offReads,
@@ -35,7 +37,7 @@ public record PowerLadder(
         long offSentNanos,
         long offAcceptedNanos) {
     /** Nothing asked yet. */
-    public static final PowerLadder NEW = new PowerLadder(null, 0, null, 0, 0, 0, 0, false, false, null, 0, 0);
+    public static final PowerLadder NEW = new PowerLadder(null, 0, null, false, 0, 0, 0, 0, false, false, null, 0, 0);
 
     /** A read has been asked. */
     public PowerLadder ask(OperationId operation, boolean doubted, long nowNanos) {
@@ -43,6 +45,7 @@ public record PowerLadder(
                 operation,
                 nowNanos,
                 last,
+                reached,
                 answeredNanos,
                 firstOffAskedNanos,
                 offReads,
@@ -63,6 +66,7 @@ public record PowerLadder(
                 null,
                 askedNanos,
                 power,
+                reached || power != PowerState.UNREACHABLE,
                 nowNanos,
                 first,
                 off ? offReads + 1 : 0,
@@ -80,6 +84,7 @@ public record PowerLadder(
                 asked,
                 askedNanos,
                 last,
+                reached,
                 answeredNanos,
                 0,
                 0,
@@ -97,6 +102,7 @@ public record PowerLadder(
                 asked,
                 askedNanos,
                 last,
+                reached,
                 answeredNanos,
                 firstOffAskedNanos,
                 offReads,
@@ -114,6 +120,7 @@ public record PowerLadder(
                 null,
                 askedNanos,
                 last,
+                reached,
                 answeredNanos,
                 0,
                 0,

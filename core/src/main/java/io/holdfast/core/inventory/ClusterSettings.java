@@ -43,6 +43,7 @@ import org.pcollections.TreePMap;
  * @param hardwareAction what happens to the VMs of a host whose hardware is failing
  * @param patienceMillis how long a host may be cut off before HA ends its guests, where nothing tells why
  * @param powerOnAfterFence a host that HA has switched off is switched on again
+ * @param powerOffOnHang a host whose sign of life has stopped is switched off after 2 s, with all its guests
  * @param managementSites by address, the site of each management node or arbiter that is no host
  */
 public record ClusterSettings(
@@ -69,6 +70,7 @@ public record ClusterSettings(
         DegradedAction hardwareAction,
         int patienceMillis,
         boolean powerOnAfterFence,
+        boolean powerOffOnHang,
         Map<String, String> managementSites) {
     public ClusterSettings {
         managementSites = TreePMap.from(managementSites);
@@ -126,6 +128,7 @@ public record ClusterSettings(
                 DegradedAction.ALARM,
                 DEFAULT_PATIENCE_MILLIS,
                 true,
+                false,
                 Map.of());
     }
 
@@ -254,6 +257,11 @@ public record ClusterSettings(
         return with(copy -> copy.powerOnAfterFence = other);
     }
 
+    /** These settings with or without switching a hung host off at once. */
+    public ClusterSettings withPowerOffOnHang(boolean other) {
+        return with(copy -> copy.powerOffOnHang = other);
+    }
+
     /** These settings with other sites of management nodes and arbiter. */
     public ClusterSettings withManagementSites(Map<String, String> other) {
         return with(copy -> copy.managementSites = other);
@@ -291,6 +299,7 @@ public record ClusterSettings(
                 copy.hardwareAction,
                 copy.patienceMillis,
                 copy.powerOnAfterFence,
+                copy.powerOffOnHang,
                 copy.managementSites);
     }
 
@@ -319,6 +328,7 @@ public record ClusterSettings(
         DegradedAction hardwareAction;
         int patienceMillis;
         boolean powerOnAfterFence;
+        boolean powerOffOnHang;
         Map<String, String> managementSites;
 
         Copy(ClusterSettings of) {
@@ -345,6 +355,7 @@ public record ClusterSettings(
             hardwareAction = of.hardwareAction;
             patienceMillis = of.patienceMillis;
             powerOnAfterFence = of.powerOnAfterFence;
+            powerOffOnHang = of.powerOffOnHang;
             managementSites = of.managementSites;
         }
     }

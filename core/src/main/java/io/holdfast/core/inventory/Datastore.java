@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param lockOutDriver name of the manager's driver that can make this storage refuse a host (safety argument, section
  *     3); null: there is none
  * @param expiryProves false where operations of a dead client may still wait in the storage (Ceph): there an expired
- *     lease is no proof by itself, the lock-out is needed in any case (section 4)
+ *     lease is no proof by itself, but only with a blocklist (section 4)
  * @param inFlightMillis how long a write of a dead host or process can still wait on its way into this storage; 0 to
  *     {@link #MOST_IN_FLIGHT_MILLIS}. A restart waits this long after the proof
  */
@@ -180,5 +180,15 @@ public record Datastore(
     /** This datastore under another name. */
     public Datastore withName(String other) {
         return new Datastore(id, other, location, lockOutDriver, expiryProves, inFlightMillis);
+    }
+
+    /** Each start has the storage refuse the former clients of its disks, and so stops their queued writes. */
+    public boolean blocklistsAtStart() {
+        return location instanceof Location.Ceph;
+    }
+
+    /** A VM may restart when its host's lease here has expired. */
+    public boolean expirySuffices() {
+        return expiryProves || blocklistsAtStart();
     }
 }

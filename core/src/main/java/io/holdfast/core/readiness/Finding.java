@@ -23,8 +23,8 @@ public enum Finding {
             "The room for the failure of {0} is tight: the order of the restarts matters. Make more room.",
             "应对{0}故障的余量紧张，能否全部恢复取决于重启顺序。请腾出更多资源。"),
     RESERVE_TIED(
-            "HA leaves {0} on a silent host, and a strict affinity rule keeps other VMs there too. Make the rule soft, or set a restart priority other than never.",
-            "主机失联时，高可用会把 {0} 留在原主机，严格亲和规则会使其他虚拟机也无法恢复。请改为非严格规则，或将重启优先级设为 never 以外的值。"),
+            "A strict affinity rule ties {0} to other VMs. When those leave a silent host, HA ends it and does not restart it. Make the rule soft, or set a restart priority other than never.",
+            "严格亲和规则把 {0} 与其他虚拟机绑定在一起。这些虚拟机离开失联的主机时，高可用会终止它，且不再重启。请改为非严格规则，或将重启优先级设为 never 以外的值。"),
     RESERVE_UNFINISHED(
             "The room for the failure of {0} is not proven: {1} cases hold, and the rest would take too long. Make more room.",
             "未能证明集群可承受{0}故障：已有 {1} 种情形通过，其余情形计算量过大。请腾出更多资源。"),
@@ -180,6 +180,15 @@ public enum Finding {
     SHARED_DISK_TOGETHER(
             "Virtual machines that share a disk can fail with one host: {0}. Run them on different hosts, under a strict anti-affinity rule.",
             "共享磁盘的虚拟机可能随同一台主机一起故障：{0}。请让它们在不同主机上运行，并设置强制反亲和规则。"),
+    SHARED_DISK_NOT_PARKED(
+            "Virtual machines with a shared disk are never parked: {0}. They are ended when their host reaches neither storage nor manager for {1} s.",
+            "带共享磁盘的虚拟机不会被冻结：{0}。其主机同时无法访问存储和管理节点达 {1} 秒时，它们将被终止。"),
+    WRITES_IN_FLIGHT(
+            "Holdfast assumes that these datastores hold no write of an ended guest for longer than: {0}. If your storage can, type \"holdfast datastore set NAME --in-flight-millis N\".",
+            "Holdfast 假定以下数据存储滞留已终止虚拟机的写入不超过：{0}。若存储可能滞留更久，请执行 \"holdfast datastore set NAME --in-flight-millis N\"。"),
+    PASSTHROUGH_ENDS_SLOWLY(
+            "Virtual machines with a passthrough device are never parked: {0}. The largest may need {1} s to end, so a lost lease can reset its host with all guests. Give it huge pages, or give the cluster a custom lease whose watchdog time is that long.",
+            "带直通设备的虚拟机不会被冻结：{0}。其中最大的一台可能需要 {1} 秒才能终止，因此租约丢失时其主机可能连同所有虚拟机一起被重置。请为它启用大页，或为集群设置看门狗时间不短于此的自定义租约。"),
     PASSTHROUGH_NOT_PARKED(
             "Virtual machines with a passthrough device are never parked: {0}. A host that loses its lease powers them off, and HA restarts them where such a device is free.",
             "带直通设备的虚拟机不会被冻结：{0}。主机失去租约时会将其断电，HA 会在有空闲同类设备的主机上重启它们。"),

@@ -14,7 +14,7 @@ import java.util.SortedMap;
  * @param complete these were all; else the search has found enough gaps, or has reached its limit
  * @param gaps some failures that the cluster might not bear, the certain ones first
  * @param remedies each of them alone is proven to close all gaps
- * @param anchors unprotected VMs that would keep their partners in a strict affinity rule on a silent host
+ * @param anchors unprotected VMs that are ended when their partners in a strict affinity rule leave a silent host
  */
 public record Reserve(int checked, boolean complete, List<Gap> gaps, List<Remedy> remedies, List<VmId> anchors) {
     public Reserve {

@@ -132,6 +132,10 @@ public record ClusterChange(
             boolean on = fields.flag("powerOnAfterFence");
             all.add(settings -> settings.withPowerOnAfterFence(on));
         }
+        if (fields.has("powerOffOnHang")) {
+            boolean on = fields.flag("powerOffOnHang");
+            all.add(settings -> settings.withPowerOffOnHang(on));
+        }
         if (fields.has("startTimeoutMillis")) {
             int millis = fields.integer("startTimeoutMillis");
             all.add(settings -> settings.withStartTimeoutMillis(millis));

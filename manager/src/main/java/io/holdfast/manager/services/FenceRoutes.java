@@ -119,7 +119,7 @@ record FenceRoutes(Directory directory, Writes writes, LeadershipView leadership
     }
 
     private Api.Fence await(ClusterLoop loop, VmId vm, long run, Duration limit) throws InterruptedException {
-        State state = loop.await(each -> !each.leading() || ended(each, vm, run), limit);
+        State state = loop.await(each -> !each.leading() || GuestFences.hasEnded(each, vm, run), limit);
         // Another leader may have released the VM and started it.
         if (!state.leading() || !leadership.mayAct(state.epoch())) {
             throw Gate.notLeader(leadership);
@@ -127,16 +127,10 @@ record FenceRoutes(Directory directory, Writes writes, LeadershipView leadership
         return view(state, vm, run);
     }
 
-    private static boolean ended(State state, VmId vm, long run) {
-        return run <= state.stored().fence(vm).endedRun()
-                && state.vms().containsKey(vm)
-                && GuestFences.mayTell(state, vm);
-    }
-
     private static Api.Fence view(State state, VmId vm, long run) {
         GuestFence fence = state.stored().fence(vm);
         long guest = GuestFences.guestRun(state, vm);
-        boolean ended = ended(state, vm, run);
+        boolean ended = GuestFences.hasEnded(state, vm, run);
         Api.Fence view = new Api.Fence()
                 .vm(References.vm(state, vm))
                 .run(run)

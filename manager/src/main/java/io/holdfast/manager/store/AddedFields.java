@@ -8,6 +8,7 @@ import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.backup.Repository;
 import io.holdfast.core.drill.Drill;
 import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.PowerFacts;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterSettings;
@@ -118,7 +119,10 @@ final class AddedFields {
                     HostFacts.class,
                     "power",
                     "{\"bmcFailed\":false,\"signShown\":false,\"fencedMillis\":0,\"fencedBeforeMillis\":0,"
-                            + "\"leftOff\":false}"));
+                            + "\"leftOff\":false}"),
+            Field.of(PowerFacts.class, "bmcQuick", "false"),
+            Field.of(HostFacts.class, "gracedOn", "[]"),
+            Field.of(ClusterSettings.class, "powerOffOnHang", "false"));
 
     private AddedFields() {}
 

@@ -84,6 +84,7 @@ public final class InventoryView {
                 .storageWaitMillis(settings.storageWaitMillis())
                 .patienceMillis(settings.patienceMillis())
                 .powerOnAfterFence(settings.powerOnAfterFence())
+                .powerOffOnHang(settings.powerOffOnHang())
                 .cpuOvercommit(settings.cpuOvercommit())
                 .memoryOvercommit(settings.memoryOvercommit())
                 .hostMemory(new Api.HostMemory()

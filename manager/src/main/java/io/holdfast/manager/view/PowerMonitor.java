@@ -295,8 +295,8 @@ public final class PowerMonitor {
         if (!off || (heardBefore != null && heardBefore != heard)) {
             clusters.of(id).ifPresent(loop -> {
                 int sign = signs.of(loop.state(), id, reading);
-                loop.learn(now ->
-                        new Event.PowerRead(now, id, OperationId.NOBODY, reading.state(), reading.detail(), sign));
+                loop.learn(now -> new Event.PowerRead(
+                        now, id, OperationId.NOBODY, reading.state(), reading.detail(), sign, reading.millis()));
             });
         }
     }

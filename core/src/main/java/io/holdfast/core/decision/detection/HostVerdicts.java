@@ -5,6 +5,7 @@ import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.isolation.Mailbox;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.Gate;
@@ -187,10 +188,35 @@ final class HostVerdicts {
             }
         }
         Gate.evict(turn, host, toLeave, patience::overByPolicy, Verdict.PARTITIONED, List.of());
+        affectWithoutStorage(turn, host, leases, patience);
         if (!turn.haPaused()
                 && turn.liveOn(host).stream()
                         .anyMatch(id -> GuestFences.doomed(turn, id) || ParkedRuns.leaves(turn, id))) {
             Mailbox.stopLeaving(turn, host, leases);
+        }
+    }
+
+    /** Each lease is judged by itself: the host may have lost one datastore, and renew on another. */
+    private static void affectWithoutStorage(StepDraft turn, HostId host, LeaseView leases, Patience patience) {
+        int lossMillis = LeaseInForce.of(turn, host).lossMillis();
+        List<Vm> without = turn.liveOn(host).stream()
+                .map(turn.vms()::get)
+                .filter(vm -> vm != null
+                        && turn.placement(vm.id()).servingHost().equals(host)
+                        && leases.newest().stream()
+                                .anyMatch(seen -> vm.writableDatastores()
+                                                .contains(seen.observation().datastore())
+                                        && Grants.expired(turn, host, seen)))
+                .toList();
+        if (without.isEmpty() || patience.othersReturn()) {
+            return;
+        }
+        without.forEach(vm -> Recoveries.affect(turn, vm.id(), host, Verdict.PARTITIONED, List.of()));
+        // A lease that is renewed never expires, so only a letter can end a run that has one.
+        if (without.stream()
+                .flatMap(vm -> vm.writableDatastores().stream())
+                .anyMatch(each -> leases.renewed(each, lossMillis) != 0)) {
+            Gate.evict(turn, host, without, patience::over, Verdict.PARTITIONED, List.of());
         }
     }
 }

@@ -9,6 +9,7 @@ import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.Mailbox;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.FlappingStorage;
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.Patience;
 import io.holdfast.core.health.Evidence;
@@ -114,6 +115,7 @@ public final class SuspectProbing {
         askPeers(turn, host);
         Mailbox.wakeParked(turn, host, leases);
         IsolationProofs.endHandedOver(turn, host);
+        FlappingStorage.observed(turn, host, leases);
         Patience patience = new Patience(turn, host, leases);
         HostVerdicts.judge(turn, host, leases, patience);
         IsolationProofs.seek(turn, host, leases, patience);
@@ -270,7 +272,9 @@ public final class SuspectProbing {
         PowerLadder before = suspicion.power();
         PowerLadder power = before.answer(event.power(), turn.nanos());
         turn.put(event.host(), suspicion.withPower(power));
-        SignsOfLife.readSign(turn, event, before.askedNanos());
+        if (event.sign() != Event.PowerRead.NO_SIGN) {
+            SignsOfLife.readSign(turn, event, before.askedNanos());
+        }
         FencedHosts.read(turn, event.host(), power);
         if (before.last() != event.power() || power.offReads() == 2) {
             FailoverStory.see(

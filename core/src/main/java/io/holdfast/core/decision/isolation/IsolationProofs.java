@@ -195,8 +195,7 @@ public final class IsolationProofs {
         List<Proof> result = new ArrayList<>();
         for (DatastoreId datastore : vm.writableDatastores()) {
             Proof proof = StorageFencing.proof(turn, placement.host(), datastore);
-            // Not where operations of a dead client may still wait in the storage (section 4, Ceph).
-            if (proof == null && turn.datastores().get(datastore) instanceof Datastore its && its.expiryProves()) {
+            if (proof == null && turn.datastores().get(datastore) instanceof Datastore its && its.expirySuffices()) {
                 proof = leaseExpired(turn, placement, datastore, leases);
             }
             if (proof == null) {

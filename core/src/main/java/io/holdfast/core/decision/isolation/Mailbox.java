@@ -43,8 +43,9 @@ public final class Mailbox {
             if (stop != null && turn.nanos() - stop.sentNanos() < AGAIN_NANOS) {
                 return;
             }
-            write(turn, host, placement, leases);
-            return;
+            if (write(turn, host, placement, leases)) {
+                return;
+            }
         }
     }
 
@@ -87,11 +88,14 @@ public final class Mailbox {
                 && (recovery.failover() != null || order == null || order.kills());
     }
 
-    private static void write(StepDraft turn, HostId host, Placement placement, LeaseView leases) {
+    /** False: the host is seen to renew on no datastore of this run, so it would read no letter there. */
+    private static boolean write(StepDraft turn, HostId host, Placement placement, LeaseView leases) {
         VmId vm = placement.vm();
         for (LeaseGeneration generation : placement.generations()) {
             DatastoreId datastore = generation.datastore();
-            LeaseView.Seen seen = leases.longestUnchanged(datastore, generation.generation());
+            LeaseView.Seen seen = leases.longestUnchanged(
+                    datastore,
+                    leases.renewed(datastore, LeaseInForce.of(turn, host).lossMillis()));
             if (seen != null) {
                 OperationId operation = turn.nextOperation();
                 turn.stops = turn.stops.plus(
@@ -105,8 +109,9 @@ public final class Mailbox {
                         datastore,
                         new Command.Mail.StopVm(vm, placement.run())));
                 FailoverStory.rung(turn, host, Message.RUNG_MAILBOX_ASKED, turn.name(datastore), turn.name(vm));
-                return;
+                return true;
             }
         }
+        return false;
     }
 }

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
 /**
  * Force against a silent host, for VMs that have passed the {@link Gate} (safety argument, section 5). It ends all
  * guests of the host, so the mildest proof that will come is waited for: expiry, then lock-out, then power-off. Only
- * where the wait spares nobody is the fastest one taken. An instance is for one host in one step.
+ * where the wait spares nobody is the fastest one taken. Where no milder one will come, force waits until the patience
+ * of every guest that it hits is over. An instance is for one host in one step.
  */
 public final class PowerFencing {
     private static final long AGAIN_NANOS = 6_000_000_000L;
@@ -86,18 +87,40 @@ public final class PowerFencing {
         }
         List<Datastore> needed = datastores(passed.stream().filter(unproven));
         boolean awaited = GuestFences.awaited(turn, host);
-        boolean spares = !patience.hangs() && !passed.containsAll(turn.guestsOn(host));
+        boolean spares = !patience.switchedOffAtOnce() && !passed.containsAll(turn.guestsOn(host));
         boolean onlyWay = needed.stream().anyMatch(each -> !expires(each) && !locksOut(each))
                 || (awaited && !IsolationProofs.watchdogCounts(turn, host));
-        boolean faster = awaited || needed.stream().anyMatch(each -> patience.hangs() || !locksOut(each));
-        if ((onlyWay || (faster && !spares && !mayServeCeph())) && maySwitchOff()) {
+        boolean faster = awaited || needed.stream().anyMatch(this::fasterByPower);
+        if ((spares ? onlyWay && waitedFor(passed, _ -> true) : onlyWay || (faster && !mayServeCeph()))
+                && maySwitchOff()) {
             powerOff();
         }
         for (Datastore datastore : datastores(passed.stream())) {
-            if ((!spares || !expires(datastore)) && StorageFencing.due(turn, suspicion, datastore)) {
+            if (StorageFencing.due(turn, suspicion, datastore)
+                    && (!spares || (!expires(datastore) && waitedFor(passed, vm -> hits(datastore, vm))))) {
                 StorageFencing.send(turn, host, datastore, leases);
             }
         }
+    }
+
+    /** A hung host resets itself, and its lease expires as its wait ends, unless that lease has a grace. */
+    private boolean fasterByPower(Datastore datastore) {
+        return patience.switchedOffAtOnce()
+                || (!locksOut(datastore) && (!patience.hangs() || Grants.graceMillis(turn, host, datastore.id()) > 0));
+    }
+
+    private boolean waitedFor(List<VmId> passed, Predicate<Vm> hit) {
+        return turn.guestsOn(host).stream()
+                .filter(id -> !passed.contains(id))
+                .map(turn::vm)
+                .filter(hit)
+                .allMatch(patience::over);
+    }
+
+    /** Ceph's blocklist holds for all of its pools. */
+    private boolean hits(Datastore locked, Vm vm) {
+        return datastores(vm)
+                .anyMatch(each -> each.equals(locked) || (each.blocklistsAtStart() && locked.blocklistsAtStart()));
     }
 
     private List<Datastore> datastores(Stream<VmId> vms) {
@@ -116,7 +139,7 @@ public final class PowerFencing {
         long overdueMillis = LeaseInForce.of(turn, host).expiryMillis()
                 + Grants.graceMillis(turn, host, datastore.id())
                 + OVERDUE_MILLIS;
-        return datastore.expiryProves()
+        return datastore.expirySuffices()
                 && (IsolationProofs.watchdogCounts(turn, host)
                         || turn.settings().acceptLeaseWithoutWatchdog())
                 && (turn.nanos() - turn.leases.grantedNanos(host) < 1_000_000 * overdueMillis

@@ -213,7 +213,7 @@ public final class SignsOfLife {
                 && turn.health(event.host()).reporting()
                 && turn.facts().get(event.host()) instanceof HostFacts facts) {
             BmcSign sign = readSign(turn, event, turn.nanos());
-            turn.put(facts.withPower(facts.power().ofWellHost(event.power(), sign, turn.wall())));
+            turn.put(facts.withPower(facts.power().ofWellHost(event.power(), event.tookMillis(), sign, turn.wall())));
         }
     }
 

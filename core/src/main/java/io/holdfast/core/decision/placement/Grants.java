@@ -13,6 +13,8 @@ import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
@@ -22,7 +24,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +42,9 @@ public final class Grants {
     private static final long STUCK_MILLIS = 10_000;
 
     /**
-     * Guests on a network file system can't be parked, so a lost lease ends them. A grant holds so much longer there.
-     * Later versions must count with at least this time for {@link HostFacts#graced}.
+     * A lost lease ends the guests that can't be parked: those on a network file system, with a shared disk or with a
+     * device. So a grant for their lease holds so much longer. Later versions must count with at least this time for
+     * {@link HostFacts#graced} and {@link HostFacts#gracedOn}.
      */
     public static final int GRACE_MILLIS = 30_000;
 
@@ -61,11 +67,14 @@ public final class Grants {
         }
         Map<DatastoreId, Integer> graces = new TreeMap<>();
         List<LeaseGeneration> leases = new ArrayList<>();
+        Set<DatastoreId> needGrace = ofGuestsNeverParked(turn, facts, report);
         for (LeaseStatus lease : report.leases()) {
             boolean granted = facts.granted() && lease.held() && lease.legs().two() && !withheld(turn, facts, lease);
             if (granted) {
                 leases.add(new LeaseGeneration(lease.datastore(), lease.generation()));
-                if (lease.legs().unboundedWrites() && graceMillis(turn, host, lease.datastore()) > 0) {
+                boolean needed = needGrace.contains(lease.datastore());
+                storeGrace(turn, host, lease.datastore(), needed);
+                if (needed || (lease.legs().unboundedWrites() && onNetworkFileSystem(turn, host, lease.datastore()))) {
                     graces.put(lease.datastore(), GRACE_MILLIS);
                 }
             }
@@ -77,6 +86,54 @@ public final class Grants {
         if (report.knowsGrants()) {
             turn.commands.add(new Command.Grant(
                     turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases, graces));
+        }
+    }
+
+    /** On this host, the loss of any of its leases ends this VM's guest. */
+    public static boolean neverParked(StepDraft turn, HostId host, Vm vm) {
+        return vm.sharesDisks()
+                || vm.hasPassthrough()
+                || vm.writableDatastores().stream().anyMatch(each -> onNetworkFileSystem(turn, host, each));
+    }
+
+    /** Their leases, but for those on a network file system, which always have the grace. */
+    private static Set<DatastoreId> ofGuestsNeverParked(StepDraft turn, HostFacts facts, Report report) {
+        HostId host = facts.host();
+        // This runs for each report, and most hosts can have no such lease.
+        if (report.leases().stream().allMatch(lease -> lease.legs().unboundedWrites())
+                || (!facts.graced()
+                        && turn.stored().sharing().isEmpty()
+                        && turn.host(host).deviceLabels().isEmpty())) {
+            return Set.of();
+        }
+        Set<DatastoreId> datastores = new TreeSet<>();
+        for (VmId id : turn.liveOn(host)) {
+            if (turn.vms().get(id) instanceof Vm vm && neverParked(turn, host, vm)) {
+                turn.liveHere(id, host).generations().forEach(lease -> datastores.add(lease.datastore()));
+            }
+        }
+        report.leases().stream()
+                .filter(lease -> lease.legs().unboundedWrites())
+                .forEach(lease -> datastores.remove(lease.datastore()));
+        return datastores;
+    }
+
+    /** Every leader counts with a grace from before its first grant, until a plain grant outlasts the last one. */
+    private static void storeGrace(StepDraft turn, HostId host, DatastoreId datastore, boolean needed) {
+        HostFacts facts = Objects.requireNonNull(turn.facts().get(host));
+        boolean stored = facts.gracedOn().contains(datastore);
+        if (needed) {
+            turn.leases = turn.leases.withGrace(HostCapacity.key(host, datastore), turn.nanos());
+            if (!stored) {
+                turn.put(facts.withGracedOn(Stream.concat(facts.gracedOn().stream(), Stream.of(datastore))
+                        .toList()));
+            }
+        } else if (stored
+                && turn.now.millisSince(turn.leases.gracedNanos(HostCapacity.key(host, datastore)))
+                        > graceMillis(turn, host)) {
+            turn.put(facts.withGracedOn(facts.gracedOn().stream()
+                    .filter(each -> !each.equals(datastore))
+                    .toList()));
         }
     }
 
@@ -175,16 +232,25 @@ public final class Grants {
 
     /** By how much a grant for this lease may outlast F. */
     public static long graceMillis(StepDraft turn, HostId host, DatastoreId id) {
-        Datastore datastore = turn.datastores().get(id);
-        return datastore != null && datastore.location() instanceof Datastore.Location.SharedPath
+        return onNetworkFileSystem(turn, host, id)
+                        || (turn.facts().get(host) instanceof HostFacts facts
+                                && facts.gracedOn().contains(id))
                 ? graceMillis(turn, host)
                 : 0;
+    }
+
+    /** The host may reach this datastore by a network file system. */
+    private static boolean onNetworkFileSystem(StepDraft turn, HostId host, DatastoreId id) {
+        return turn.datastores().get(id) instanceof Datastore datastore
+                && datastore.location() instanceof Datastore.Location.SharedPath
+                && turn.facts().get(host) instanceof HostFacts facts
+                && facts.graced();
     }
 
     /** The same for any lease of the host. It includes the errors of two clocks. */
     public static long graceMillis(StepDraft turn, HostId host) {
         HostFacts facts = turn.facts().get(host);
-        return facts != null && facts.graced() ? GRACE_MILLIS + drift(turn, host) : 0;
+        return facts != null && (facts.graced() || !facts.gracedOn().isEmpty()) ? GRACE_MILLIS + drift(turn, host) : 0;
     }
 
     private static long drift(StepDraft turn, HostId host) {

@@ -1,7 +1,10 @@
 package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.core.readiness.Finding;
@@ -57,7 +60,32 @@ final class ClusterChecks {
         result.add(disk(null, facts.disk()));
         result.add(certificate(facts.certificateDays()));
         PatienceCheck.ofVms(turn.cluster(), turn.vms().values()).ifPresent(result::add);
+        result.addAll(limits(turn));
         return result;
+    }
+
+    /** What is assumed of the storage, and which guests outlast less than others. */
+    private static List<Check> limits(StepDraft turn) {
+        List<Check> lines = new ArrayList<>();
+        List<String> bounds = turn.datastores().values().stream()
+                .filter(each -> !each.blocklistsAtStart())
+                .map(each -> each.name() + " " + each.inFlightMillis() + " ms")
+                .toList();
+        if (!bounds.isEmpty()) {
+            lines.add(line(Topic.LEASE, Mark.OK, Finding.WRITES_IN_FLIGHT, String.join(", ", bounds)));
+        }
+        List<String> members =
+                turn.stored().sharing().values().stream().map(Vm::name).toList();
+        if (!members.isEmpty()) {
+            long seconds = (turn.settings().lease().lossMillis() + Grants.GRACE_MILLIS) / 1000;
+            lines.add(line(
+                    Topic.PATIENCE,
+                    Mark.OK,
+                    Finding.SHARED_DISK_NOT_PARKED,
+                    ClusterCpus.some(members),
+                    String.valueOf(seconds)));
+        }
+        return lines;
     }
 
     private static Check truth(Topic topic, @Nullable Boolean good, Finding yes, Finding no, Finding unknown) {

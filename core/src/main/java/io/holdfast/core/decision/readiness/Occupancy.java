@@ -39,7 +39,7 @@ import java.util.TreeMap;
  * @param writable the datastores for which each VM needs a proof
  * @param racks the rack of each host that takes or has VMs
  * @param sites the hosts of each site
- * @param anchors VMs that HA leaves on a silent host, and to which a strict rule ties one that it should restart
+ * @param anchors VMs that HA never restarts, and to which a strict rule ties one that it should restart
  * @param unplaced VMs that are to run, and have no place even now
  */
 public record Occupancy(

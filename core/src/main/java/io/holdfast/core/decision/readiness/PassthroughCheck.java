@@ -12,6 +12,11 @@ import java.util.Optional;
 
 /** Names the VMs that a device of their host keeps from being parked. */
 final class PassthroughCheck {
+    /** Of small pages (docs/decisions/parking.md). */
+    private static final long FREEING_MILLIS_PER_GIBIBYTE = 100;
+
+    private static final long BUS_RESET_MILLIS = 1000;
+
     private PassthroughCheck() {}
 
     static Optional<Check> of(StepDraft turn) {
@@ -19,6 +24,19 @@ final class PassthroughCheck {
                 .filter(Vm::hasPassthrough)
                 .map(Vm::name)
                 .toList();
+        long endMillis = turn.vms().values().stream()
+                .filter(vm -> vm.hasPassthrough() && !vm.hardware().tuning().hugePages())
+                .mapToLong(vm -> BUS_RESET_MILLIS + (vm.memoryBytes() >> 30) * FREEING_MILLIS_PER_GIBIBYTE)
+                .max()
+                .orElse(0);
+        if (endMillis > turn.settings().lease().watchdogMillis()) {
+            return Optional.of(new Check(
+                    Topic.PASSTHROUGH,
+                    null,
+                    Mark.WARNING,
+                    Finding.PASSTHROUGH_ENDS_SLOWLY,
+                    List.of(ClusterCpus.some(names), String.valueOf(Math.ceilDiv(endMillis, 1000)))));
+        }
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Check(

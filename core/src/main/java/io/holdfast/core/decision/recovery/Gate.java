@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.VmGroups;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
@@ -16,6 +17,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.placement.Plan;
 import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class Gate {
             StepDraft turn, HostId host, List<Vm> vms, Predicate<Vm> waited, Verdict verdict, List<Evidence> evidence) {
         List<VmId> passed = new ArrayList<>();
         List<Vm> toPlace = new ArrayList<>();
+        List<VmId> notRestarted = new ArrayList<>();
         for (Vm vm : vms) {
             if (GuestFences.doomed(turn, vm.id())) {
                 passed.add(vm.id());
@@ -54,29 +57,54 @@ public final class Gate {
             } else if (asked(turn, vm, host)) {
                 passed.add(vm.id());
             } else if (vm.requested() != RequestedState.STARTED || vm.priority() == RestartPriority.NEVER) {
-                keep(turn, vm.id(), new Waiting(Waiting.Reason.NOT_RESTARTED, List.of(turn.name(host), vm.name())));
+                notRestarted.add(vm.id());
             } else if (otherEndTells(turn, vm.id(), host)) {
                 toPlace.add(vm);
             }
         }
+        notRestarted.forEach(vm -> addWaitingPartners(turn, vm, toPlace));
         if (!toPlace.isEmpty() && mayPlan(turn, host)) {
-            Plan plan = RestartPlanning.elsewhere(turn, toPlace, host);
+            Plan plan = RestartPlanning.elsewhere(turn, toPlace, host, notRestarted);
             plan.refused().forEach((vm, why) -> keep(turn, vm, RestartPlanning.whyNotStarted(turn, vm, why)));
             plan.placed().forEach((vm, to) -> {
                 Recoveries.affect(turn, vm, host, verdict, evidence);
                 if (turn.recoveries.get(vm) instanceof Recovery recovery && !to.equals(recovery.preferredHost())) {
                     turn.put(recovery.promised(to, turn.wall()));
                 }
-                passed.add(vm);
+                if (turn.live(vm) != null) {
+                    passed.add(vm);
+                }
             });
+            // A strict group passes as one, or a member that is never restarted would keep the others down.
+            notRestarted.stream()
+                    .filter(vm -> VmGroups.boundTogether(turn, vm).stream().anyMatch(plan.placed()::containsKey))
+                    .forEach(passed::add);
         }
+        notRestarted.removeAll(passed);
+        notRestarted.forEach(vm ->
+                keep(turn, vm, new Waiting(Waiting.Reason.NOT_RESTARTED, List.of(turn.name(host), turn.name(vm)))));
         return passed;
+    }
+
+    /** Those of its strict group whose runs have ended already, and that wait for a place. */
+    private static void addWaitingPartners(StepDraft turn, VmId vm, List<Vm> toPlace) {
+        for (VmId partner : VmGroups.boundTogether(turn, vm)) {
+            if (turn.recoveries.get(partner) instanceof Recovery recovery
+                    && recovery.stage() == Stage.WAITING
+                    && recovery.failover() != null
+                    && !toPlace.contains(turn.vm(partner))) {
+                toPlace.add(turn.vm(partner));
+            }
+        }
     }
 
     /** The same for guests that their host is told to end. Gives those that are leaving it now. */
     public static List<VmId> evict(
             StepDraft turn, HostId host, List<Vm> vms, Predicate<Vm> waited, Verdict verdict, List<Evidence> evidence) {
-        List<VmId> leaving = pass(turn, host, vms, waited, verdict, evidence);
+        List<Vm> started = vms.stream()
+                .filter(vm -> vm.requested() == RequestedState.STARTED)
+                .toList();
+        List<VmId> leaving = pass(turn, host, started, waited, verdict, evidence);
         leaving.removeIf(vm -> !Recoveries.affect(turn, vm, host, verdict, evidence));
         leaving.forEach(vm -> turn.put(requireNonNull(turn.recoveries.get(vm)).leave()));
         return leaving;
@@ -86,11 +114,8 @@ public final class Gate {
     public static boolean endsWithItsLease(StepDraft turn, Placement run) {
         return !turn.placement(run.vm()).servingHost().equals(run.host())
                 || DiskWork.underWay(turn, run.vm())
-                || turn.vm(run.vm()).sharesDisks()
-                || turn.vm(run.vm()).hasPassthrough()
-                || !Grants.parks(turn, run.host())
-                || turn.vm(run.vm()).writableDatastores().stream()
-                        .anyMatch(datastore -> Grants.graceMillis(turn, run.host(), datastore) > 0);
+                || Grants.neverParked(turn, run.host(), turn.vm(run.vm()))
+                || !Grants.parks(turn, run.host());
     }
 
     /** Work on a host asks its guests to shut down, and not for their end at any price. */

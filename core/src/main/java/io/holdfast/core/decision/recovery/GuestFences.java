@@ -47,6 +47,12 @@ public final class GuestFences {
                 : of(turn, vm).lastRun();
     }
 
+    /** The answer to a program. It waits for the writes in flight as a start does: a partner may replay a journal. */
+    public static boolean hasEnded(State state, VmId vm, long run) {
+        StepDraft turn = new StepDraft(state, new Now(Math.max(1, state.working.lastEventNanos()), 1));
+        return run <= of(turn, vm).endedRun() && mayTell(turn, vm) && !WritesInFlight.possible(turn, vm);
+    }
+
     /**
      * Whether this state may be quoted to a program. A database that was put back does not know the present guests, and
      * only the hosts can show that it was.

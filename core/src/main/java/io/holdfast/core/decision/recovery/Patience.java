@@ -8,7 +8,7 @@ import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PowerFacts;
-import io.holdfast.core.health.PowerState;
+import io.holdfast.core.health.PowerLadder;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterSettings;
@@ -105,13 +105,28 @@ public final class Patience {
     /** For a guest of this host that has lost its lease. */
     public boolean over(Vm vm) {
         boolean sudden = sudden();
-        if (hangs() || (sudden && lostItsPower() && turn.nanos() - silentNanos >= MILLI * lease.expiryMillis())) {
+        long stillNanos = sudden ? 0 : leases.stoodStillNanos(vm, lease);
+        boolean showedLife = showedLifeAfter(stillNanos);
+        boolean looksDead = !showedLife && (hangs() || (sudden && lostItsPower()));
+        if (switchedOffAtOnce()
+                || (looksDead && turn.nanos() - Math.max(silentNanos, stillNanos) >= MILLI * lease.expiryMillis())
+                || FlappingStorage.holdsUp(turn, health.host(), vm)) {
             return true;
         }
-        long since = Math.max(Math.max(silentNanos, companyNanos), sudden ? 0 : leases.stoodStillNanos(vm, lease));
-        long alive = Math.max(health.sign().movedNanos(), sudden ? 0 : suspicion.aliveNanos());
+        long since = Math.max(Math.max(silentNanos, companyNanos), stillNanos);
+        long alive = showedLife ? turn.nanos() : sudden ? 0 : suspicion.aliveNanos();
         long wait = MILLI * turn.settings().patienceMillis(vm.ha());
         return turn.nanos() >= Math.min(Math.max(since, alive) + wait, since + FOR_THE_LIVING * wait) && settled(since);
+    }
+
+    /**
+     * Its sign of life has moved since both its reports and this lease stopped. That stands, whatever later reads show.
+     * A slow BMC gets the time for its second read.
+     */
+    private boolean showedLifeAfter(long stillNanos) {
+        BmcSign sign = health.sign();
+        long from = Math.max(suspicion.sinceNanos(), stillNanos + MILLI * lease.renewMillis());
+        return sign.movedNanos() >= from || (power().signShown() && sign.lastNanos() >= from && !sign.stopped());
     }
 
     /** For a guest of this host that keeps its lease, and is to leave by the policy table. */
@@ -124,7 +139,7 @@ public final class Patience {
     /** Its leases stand still in front of hosts that renew theirs. An old read shows nothing: grants outlast it. */
     public boolean still() {
         long readNanos = Math.max(health.heardNanos() + HANG_NANOS, turn.nanos() - MILLI * lease.expiryMillis());
-        return hangs() || (leases.stale(lease.lossMillis()) && leases.readSince(turn, readNanos));
+        return switchedOffAtOnce() || (leases.stale(lease.lossMillis()) && leases.readSince(turn, readNanos));
     }
 
     /** Its sign of life has moved during its silence, and goes on moving. */
@@ -135,6 +150,11 @@ public final class Patience {
     /** Other hosts are coming back from the same outage, so this one may be the next. */
     public boolean othersReturn() {
         return !hangs() && !(sudden() && lostItsPower()) && !settled(silentNanos);
+    }
+
+    /** It hangs, and the cluster trusts its BMCs enough to cut the power for that. */
+    public boolean switchedOffAtOnce() {
+        return turn.settings().powerOffOnHang() && hangs();
     }
 
     /** It alone is silent, and its sign of life has stopped in a BMC that answers. */
@@ -149,11 +169,16 @@ public final class Patience {
                 && alone();
     }
 
+    /** Its BMC fell silent with it. A read that is still open tells that only of a BMC that is usually quick. */
     private boolean lostItsPower() {
-        PowerState last = suspicion.power().last();
+        PowerLadder reads = suspicion.power();
+        boolean overdue = power().bmcQuick()
+                && reads.asked() != null
+                && turn.now.millisSince(reads.askedNanos()) >= 2 * PowerFacts.QUICK_MILLIS;
         return turn.host(health.host()).bmc() != null
                 && !power().bmcFailed()
-                && (last == null || last == PowerState.UNREACHABLE)
+                && !reads.reached()
+                && (reads.last() != null || overdue)
                 && alone();
     }
 

@@ -347,6 +347,10 @@ public final class RestartPlanning {
     }
 
     public static PlanProblem problem(StepDraft turn, List<PlanVm> vms) {
+        return problem(turn, vms, List.of());
+    }
+
+    private static PlanProblem problem(StepDraft turn, List<PlanVm> vms, List<VmId> givingWay) {
         List<PlanHost> hosts = new ArrayList<>();
         for (Host host : turn.hosts().values()) {
             if (HostCapacity.whyNotEligible(turn, host) == null) {
@@ -362,6 +366,10 @@ public final class RestartPlanning {
                 }
             }
         }
+        // One that is tied to no VM of the plan stays, and still counts for its other rules.
+        givingWay.stream()
+                .filter(vm -> vms.stream().map(PlanVm::id).anyMatch(VmGroups.boundTogether(turn, vm)::contains))
+                .forEach(running::remove);
         return new PlanProblem(
                 hosts, vms, running, turn.rules().values(), turn.settings().score());
     }
@@ -445,8 +453,10 @@ public final class RestartPlanning {
      * Where these VMs of one host could start now, if their runs were ended. Two guests shall not be ended for one
      * place. So VMs that were promised room or wait to start keep theirs, and those of a higher priority on other
      * failed hosts go first.
+     *
+     * @param givingWay runs that would be ended for the VMs that a strict rule ties to them
      */
-    static Plan elsewhere(StepDraft turn, List<Vm> vms, HostId except) {
+    static Plan elsewhere(StepDraft turn, List<Vm> vms, HostId except, List<VmId> givingWay) {
         TreeMap<VmId, HostId> placed = new TreeMap<>();
         TreeMap<VmId, Waiting> refused = new TreeMap<>();
         Map<VmId, PlanVm> demands = new LinkedHashMap<>();
@@ -491,8 +501,9 @@ public final class RestartPlanning {
                 demands.put(vm.id(), leaving(turn, vm, except));
             }
         }
-        Plan plan = planOnSoundHosts(
-                turn, Stream.concat(demands.values().stream(), rivals.stream()).toList());
+        List<PlanVm> all =
+                Stream.concat(demands.values().stream(), rivals.stream()).toList();
+        Plan plan = planAvoiding(problem(turn, all, givingWay), hostsToAvoid(turn, all));
         boolean keepsPromises = plan.placed().keySet().containsAll(promised.keySet());
         for (Vm vm : vms) {
             if (plan.refused().get(vm.id()) instanceof Waiting why) {
@@ -507,7 +518,8 @@ public final class RestartPlanning {
     /** The room that a live move holds is this VM's own, though no plan sees it as free. Null: it has none. */
     private static @Nullable HostId roomAtTarget(StepDraft turn, Vm vm, HostId source) {
         Host target = turn.host(turn.placement(vm.id()).host());
-        return !target.id().equals(source)
+        return turn.live(vm.id()) != null
+                        && !target.id().equals(source)
                         && HostCapacity.whyNotEligible(turn, target) == null
                         && HostCapacity.capacity(turn, target) instanceof PlanHost there
                         && there.datastores().containsAll(vm.datastores())
@@ -518,8 +530,11 @@ public final class RestartPlanning {
 
     private static PlanVm leaving(StepDraft turn, Vm vm, HostId from) {
         PlanVm demand = startDemand(turn, vm, turn.recoveries.get(vm.id()));
+        Stream<HostId> noBetter = FlappingStorage.holdsUp(turn, from, vm)
+                ? turn.hosts().keySet().stream().filter(host -> FlappingStorage.holdsUp(turn, host, vm))
+                : Stream.of(from);
         return demand.with(
                 demand.preferred(),
-                Stream.concat(demand.excluded().stream(), Stream.of(from)).toList());
+                Stream.concat(demand.excluded().stream(), noBetter).toList());
     }
 }

@@ -24,6 +24,7 @@ import java.util.function.Predicate;
  * no other host renews there, or the storage is full   nothing
  * no carrier or no path                                restart elsewhere after the patience
  * silent                                               restart elsewhere after storageWait
+ * away again and again                                 restart elsewhere by {@link FlappingStorage}
  * </pre>
  *
  * <p>The same holds for a guest that is leaving by a live move. A move to such a host is cancelled.
@@ -53,6 +54,7 @@ public final class StorageLoss {
     }
 
     private static void judge(StepDraft turn, HostId host, LeaseStatus lease) {
+        FlappingStorage.stalls(turn, host, lease.datastore());
         // Without an age, the host can read the datastore and can't begin a generation there.
         long since = lease.ageMillis() >= 0
                 ? lease.renewedNanos(turn.nanos())
@@ -76,6 +78,7 @@ public final class StorageLoss {
             }
         }
         Predicate<Vm> waited = vm -> silentLong
+                || FlappingStorage.holdsUp(turn, host, vm)
                 || (noWay && Patience.over(turn, since, turn.settings().patienceMillis(vm.ha())));
         Message seen = noWay ? Message.SEEN_NO_CARRIER : Message.SEEN_STORAGE_SILENT;
         String name = turn.name(lease.datastore());

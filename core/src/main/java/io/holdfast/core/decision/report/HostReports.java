@@ -17,6 +17,7 @@ import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.FlappingStorage;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.ParkedRuns;
 import io.holdfast.core.decision.recovery.Recoveries;
@@ -133,6 +134,7 @@ public final class HostReports {
                 before == null ? 0 : before.slotKey(),
                 known != null && known.granted(),
                 known != null && known.graced(),
+                known == null ? List.of() : known.gracedOn(),
                 before == null || replaced || hello.accelerator().equalsIgnoreCase("tcg") ? null : before.cpu(),
                 known != null && known.cpuOfThisBoot(),
                 before == null
@@ -243,6 +245,9 @@ public final class HostReports {
         }
         StrayRuns.reported(turn, host, report);
         StorageLoss.reported(turn, host, report);
+        if (back) {
+            FlappingStorage.returned(turn, host, report);
+        }
         HostPlanes.uplinks(turn, host, report);
         HostPlanes.networking(turn, host, last, report);
         Degradations.reported(turn, host, report);
