@@ -84,10 +84,13 @@ public final class History {
         Dice ofInventory = dice.split();
         StoredState unshared = Inventory.random(ofInventory, roomy, profile);
         StoredState disks = options.sharedDisks() ? Inventory.withSharedDisk(ofInventory, unshared) : unshared;
-        inventory = options.passthrough() ? Inventory.withDevices(disks) : disks;
+        StoredState plain = options.passthrough() ? Inventory.withDevices(disks) : disks;
         Schedule random =
                 Schedule.random(dice.split(), options.faults(), options.hosts(), options.vms(), roomy.datastores());
         schedule = given == null ? random : given;
+        inventory = schedule.faults().stream().anyMatch(fault -> fault.kind() == FaultKind.KEYS_LOCKED)
+                ? Inventory.withEncryption(plain)
+                : plain;
         long guests =
                 inventory.vms().values().stream().mapToLong(Vm::memoryBytes).sum();
         long little = Math.max(4 * GIB, guests / options.hosts() + dice.between(1, 4) * GIB);

@@ -13,10 +13,10 @@ import io.holdfast.core.health.PowerState;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.simulator.world.ProductRules;
@@ -97,14 +97,11 @@ final class CoreSabotages {
         }
     }
 
-    /** An expired lease is believed where operations of a dead client may still wait in the storage. */
-    static final class ExpiryAlwaysProves extends ProductRules {
+    /** Operations of a former run may still wait in Ceph when the next one writes. */
+    static final class NoBlocklist extends ProductRules {
         @Override
-        public StoredState read(StoredState stored) {
-            return stored.apply(stored.datastores().values().stream()
-                    .map(each -> new Change.PutDatastore(
-                            new Datastore(each.id(), each.name(), each.location(), each.lockOutDriver(), true)))
-                    .toList());
+        public boolean takesOver(VmId starting, VmId client) {
+            return false;
         }
     }
 

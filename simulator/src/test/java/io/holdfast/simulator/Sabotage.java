@@ -84,7 +84,7 @@ enum Sabotage {
             CoreSabotages.LockOutBelieved::new, HOST_FROZEN, STORAGE_CONTROL_DEAD, STORAGE_CONTROL_SLOW),
     STORAGE_OBEYS_LATE_ORDERS(AgentSabotages.LateOrders::new),
     LOCKED_OUT_HOST_IS_NEVER_LET_IN(CoreSabotages.NeverLetIn::new),
-    EXPIRY_BELIEVED_WHERE_OPERATIONS_MAY_WAIT(CoreSabotages.ExpiryAlwaysProves::new),
+    START_ON_CEPH_BLOCKLISTS_NOBODY(CoreSabotages.NoBlocklist::new),
     // Who speaks, and what is remembered.
     SECOND_MACHINE_TAKEN_FOR_THE_HOST(IdentitySabotages.AnyMachine::new, HOST_CLONED, MANAGEMENT_CUT),
     ENROLMENT_MEANS_THE_FORMER_MACHINE_IS_OFF(IdentitySabotages.EnrolmentEndsRuns::new, HOST_ENROLLED, HOST_REPLACED),
@@ -130,7 +130,17 @@ enum Sabotage {
     WAKE_IGNORES_WRITES_IN_FLIGHT(cut("ParkedRuns", "holdWake", false)),
     FENCED_HOST_STAYS_OFF(cut("SuspectProbing", "FencedHosts.read", null)),
 
+    // Restarts while the fault lasts.
+    GATE_NEVER_OPENS(cut("Gate.pass", "mayPlan", false)),
+    STRICT_GROUP_WAITS_FOR_A_MEMBER_THAT_IS_NEVER_RESTARTED(cut("RestartPlanning.problem", "anyMatch", false)),
+    ONE_RENEWED_LEASE_KEEPS_A_PARKED_GUEST(cut("HostVerdicts", "affectWithoutStorage", null)),
+    STALLS_DO_NOT_ADD_UP(cut("FlappingStorage", "mostOf", false)),
+
     // Rules that spare guests. These come last.
+    FORCE_SPARES_NO_NEIGHBOUR(cut("PowerFencing.use", "containsAll", true)),
+    EVERY_WAIT_ENDS_AT_THE_EXPIRY(
+            cut("Patience.over", "patienceMillis", 8000L), cut("Patience.over", "showedLifeAfter", false)),
+    LIFE_THAT_WAS_SEEN_IS_FORGOTTEN(cut("Patience.showedLifeAfter", "movedNanos", 0L)),
     EXPIRY_GOES_ROUND_THE_GATE(cut("IsolationProofs.seek", "mayBeWoken", false)),
     GATE_HAS_NO_PATIENCE(cut("Gate.pass", "Predicate.test", true)),
     EVERY_END_COUNTS_AS_ASKED_FOR(cut("Gate.pass", "asked", true)),
@@ -172,7 +182,7 @@ enum Sabotage {
         if (this == LOCK_OUT_ENDS_THE_GUEST || this == LIVE_MOVE_ENDS_THE_GUEST) {
             return violation.invariant().equals("DeclaredEndedStaysSilent");
         }
-        boolean sparesGuests = this == KILL_INSTEAD_OF_PARKING || compareTo(EXPIRY_GOES_ROUND_THE_GATE) >= 0;
+        boolean sparesGuests = this == KILL_INSTEAD_OF_PARKING || compareTo(FORCE_SPARES_NO_NEIGHBOUR) >= 0;
         return !violation.invariant().equals("AlarmsEnd")
                 && violation.invariant().equals("NoHarm") == sparesGuests;
     }

@@ -81,7 +81,31 @@ class ScriptedSabotageTest {
                 broken(
                         "a sign of life counts for nothing",
                         "PatienceTest.aHostThatGivesItsSignOfLifeGetsAMinute",
-                        cut("Patience.over", "movedNanos", 0L)),
+                        cut("Patience.over", "showedLifeAfter", false)),
+                broken(
+                        "a stopped sign cuts the power by default",
+                        "BmcEvidenceTest.aStoppedSignEndsTheWaitAtTheExpiryAndCutsNoPower",
+                        cut("Patience", "powerOffOnHang", true)),
+                broken(
+                        "an open read tells nothing",
+                        "BmcEvidenceTest.anOpenReadOfAQuickBmcTellsOfAPowerLoss",
+                        cut("Patience", "bmcQuick", false)),
+                broken(
+                        "force ignores the patience of neighbours",
+                        "NeighboursTest.withoutAWatchdogForceWaitsForThePatienceOfAll",
+                        cut("PowerFencing", "waitedFor", true)),
+                broken(
+                        "members get no grace",
+                        "SharedDisksTest.membersOutlastHalfAMinuteWithoutAnyNetwork",
+                        cut("Grants", "neverParked", false)),
+                broken(
+                        "a grace is forgotten too early",
+                        "SharedDisksTest.everyLeaderCountsTheGraceUntilItHasRunOut",
+                        cut("Grants.storeGrace", "graceMillis", 0L)),
+                broken(
+                        "an answer ignores writes in flight",
+                        "SharedDisksTest.aPartnerHearsOfAnEndOnlyAfterTheWritesInFlight",
+                        cut("GuestFences", "possible", false)),
                 broken(
                         "a BMC that had failed tells of a power loss",
                         "PatienceTest.aBmcThatHadFailedBeforeTellsOfNoPowerLoss",

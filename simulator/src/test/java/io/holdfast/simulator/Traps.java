@@ -15,6 +15,8 @@ final class Traps {
 
     private static final String UNHEARD = NO_BMC + ",management-cut@40000+60000:0.0";
 
+    private static final String HASTY = "power-off-on-hang@20000+0:0.0";
+
     private Traps() {}
 
     /** Null: the seed's own faults. */
@@ -54,14 +56,21 @@ final class Traps {
                 faults(
                         NO_BMC + ",management-cut@60000+40000:0.0,manager-killed@60000+20000:0.0",
                         paths("storage-cut@40000+60000:0"));
-            case GRANTS_ARE_NEVER_WITHHELD -> faults("bmc-lazy@39000+90000:0.0,host-frozen@40000+3800:0.0");
+            case GRANTS_ARE_NEVER_WITHHELD -> faults(HASTY, "bmc-lazy@39000+90000:0.0,host-frozen@40000+3800:0.0");
             case GRACE_THAT_THE_PROOF_DOES_NOT_COUNT -> faults(NO_BMC + ",both-networks-cut@40000+30000:0.0");
             case WAKE_IGNORES_WRITES_IN_FLIGHT -> faults("both-switches-down@40000+4000:0.0");
             case START_IGNORES_WRITES_IN_FLIGHT -> faults("power-off@40000+20000:0.0");
-            case FENCED_HOST_STAYS_OFF -> faults("host-frozen@40000+20000:0.0");
+            case STRICT_GROUP_WAITS_FOR_A_MEMBER_THAT_IS_NEVER_RESTARTED ->
+                faults("guest-never-restarts@15000+0:0.0,guests-together@15000+120000:0.0,power-cut@20000+110000:0.0");
+            case ONE_RENEWED_LEASE_KEEPS_A_PARKED_GUEST ->
+                faults("management-cut@20000+110000:0.0,storage-cut@20000+110000:0.0");
+            case STALLS_DO_NOT_ADD_UP -> Schedule.parse("400000/links-flap@40000+350000:0.1");
+            case LIFE_THAT_WAS_SEEN_IS_FORGOTTEN -> faults("both-networks-cut@40000+40000:0.0,bmc-busy@60000+5000:0.0");
+            case FENCED_HOST_STAYS_OFF -> faults(HASTY, "host-frozen@40000+20000:0.0");
             case EXPIRY_GOES_ROUND_THE_GATE, EVERY_END_COUNTS_AS_ASKED_FOR, HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK ->
                 faults("both-networks-cut@40000+70000:0.0");
-            case GATE_HAS_NO_PATIENCE, EVERY_SILENCE_IS_A_HANG -> faults("both-networks-cut@40000+4000:0.0");
+            case EVERY_SILENCE_IS_A_HANG -> faults("both-networks-cut@40000+12000:0.0");
+            case GATE_HAS_NO_PATIENCE -> faults("both-networks-cut@40000+4000:0.0");
             case IMPORT_OVERLOOKS_A_GUEST_THAT_RUNS ->
                 faults("database-restored@40010+0:0.1,storage-repeats@41000+90000:2.0");
             case PARKED_WITH_A_WRITE_IN_FLIGHT -> faults("both-switches-down@40000+60000:0.0");

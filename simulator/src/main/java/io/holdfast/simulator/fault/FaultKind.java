@@ -145,7 +145,24 @@ public enum FaultKind {
     OPERATOR_CHANGES_LEASE(Target.NONE, 1, 60),
     OPERATOR_FREEZES_HA(Target.NONE, 5, 40),
     /** A program asks for a guest's end, for a hold after it, or for both. At the end it releases the VM. */
-    PROGRAM_FENCES(Target.VM, 1, 60);
+    PROGRAM_FENCES(Target.VM, 1, 60),
+    // Only a LongFault draws the following ones.
+    /** Both networks of a host, or with an odd part only its storage, come back for three seconds at a time. */
+    LINKS_FLAP(Target.HOST, 30, 90),
+    /** Each answer of the BMC takes between one and eight seconds. */
+    BMC_SLOW(Target.HOST, 10, 90),
+    /** The BMC takes no sign of life from its host. */
+    BMC_BUSY(Target.HOST, 2, 5),
+    /** One VM of the host gets the priority "never". */
+    GUEST_NEVER_RESTARTS(Target.HOST, 0, 0),
+    /** One VM of the host gets the least patience. */
+    GUEST_IMPATIENT(Target.HOST, 0, 0),
+    /** A strict rule keeps two VMs of the host together. */
+    GUESTS_TOGETHER(Target.HOST, 10, 90),
+    /** The cluster is set to switch a hung host off at once. */
+    POWER_OFF_ON_HANG(Target.NONE, 0, 0),
+    /** The managers lack the key with which every other VM is encrypted. */
+    KEYS_LOCKED(Target.NONE, 10, 90);
 
     /** What it is done to. */
     public enum Target {
@@ -199,6 +216,8 @@ public enum FaultKind {
                     STORAGE_UNPLUGGED,
                     BOTH_NETWORKS_CUT,
                     BOTH_NETWORKS_BLINK,
+                    LINKS_FLAP,
+                    BMC_SLOW,
                     STORAGE_REPEATS,
                     MANAGEMENT_LOSSY,
                     MANAGEMENT_SLOW,
@@ -210,6 +229,10 @@ public enum FaultKind {
                     AGENT_STOPPED -> false;
             default -> true;
         };
+    }
+
+    boolean comesInBursts() {
+        return compareTo(LINKS_FLAP) < 0;
     }
 
     /** As it is written in options and schedules. */

@@ -136,7 +136,10 @@ public final class Injector {
             case STORAGE_CUT -> storage(fault).cut(host.index, on);
             case STORAGE_UNPLUGGED -> storage(fault).unplug(host.index, on);
             case BOTH_NETWORKS_CUT, BOTH_NETWORKS_BLINK -> Outages.cutOff(world, host, on);
-            case RACK_SWITCH_DOWN, RACK_POWER_CUT -> outages.apply(fault, on);
+            case BMC_SLOW -> host.bmc.slow(on ? (1 + fault.part()) * SECOND : 0);
+            case BMC_BUSY -> host.bmc.busy(on);
+            case GUEST_NEVER_RESTARTS, GUEST_IMPATIENT, GUESTS_TOGETHER -> GuestSettings.apply(world, fault, host, on);
+            case RACK_SWITCH_DOWN, RACK_POWER_CUT, LINKS_FLAP -> outages.apply(fault, on);
             case GRANTS_LOST -> host.agent().grants.lose(on);
             case GRANTS_LATE -> host.agent().grants.delay(on);
             case HOST_UPDATED -> host.update();
@@ -376,6 +379,10 @@ public final class Injector {
                 world.database.arbiter(arbitersDown == 0);
             }
             case OPERATOR_CHANGES_LEASE -> world.lengthenLease(on ? LONGER_LEASE_MILLIS : 0);
+            case POWER_OFF_ON_HANG ->
+                world.request(new Request.ChangeSettings(
+                        world.database.stored().cluster().settings().withPowerOffOnHang(true)));
+            case KEYS_LOCKED -> world.lockKeys(on);
             case DATABASE_RESTORED -> restore(fault);
             case COMMANDS_REPEATED -> world.repeatCommands(on ? 30 : -30);
             case OPERATOR_FREEZES_HA -> world.request(new Request.SetHaMode(on ? pause(fault) : HaMode.ACTIVE));

@@ -55,7 +55,28 @@ public final class Outages {
                     host.bmc.dead(on);
                     host.bmc.cutSupply(on, "power cut of its rack");
                 });
+            case LINKS_FLAP -> {
+                if (on) {
+                    flap(fault);
+                }
+            }
             default -> throw new IllegalArgumentException(fault + " is no outage");
+        }
+    }
+
+    /** Each time is shorter than the default wait for that fault. */
+    private void flap(Fault fault) {
+        SimHost host = world.hosts().get(fault.target() % world.hosts().size());
+        boolean both = fault.part() % 2 == 0;
+        long awayMillis = both ? 12_000 : 25_000;
+        for (long at = 0; at + awayMillis < fault.durationMillis(); at += awayMillis + 3000) {
+            for (boolean away : List.of(true, false)) {
+                world.at(world.now() + MILLI * (away ? at : at + awayMillis), () -> {
+                    host.lastFaultAt = world.now();
+                    world.network.cut(host.index, both, both, away);
+                    world.storages().forEach(storage -> storage.cut(host.index, away));
+                });
+            }
         }
     }
 

@@ -20,8 +20,27 @@ public record Schedule(long lengthMillis, List<Fault> faults) {
         faults = List.copyOf(faults);
     }
 
-    /** Between 10 and 16 minutes with 5 to 14 faults in 2 to 4 bursts. */
+    /** Bursts of these kinds. With all kinds, every fourth schedule ends with a {@link LongFault}. */
     public static Schedule random(Dice dice, List<FaultKind> kinds, int hosts, int vms, int datastores) {
+        if (!kinds.containsAll(List.of(FaultKind.values()))) {
+            return bursts(dice, kinds, hosts, vms, datastores);
+        }
+        Schedule bursts =
+                bursts(dice, kinds.stream().filter(FaultKind::comesInBursts).toList(), hosts, vms, datastores);
+        if (!dice.percent(25)) {
+            return bursts;
+        }
+        List<Fault> faults = new ArrayList<>(new LongFault(dice, bursts.lengthMillis, hosts).draw());
+        long end = faults.stream()
+                .mapToLong(fault -> fault.atMillis() + fault.durationMillis())
+                .max()
+                .orElseThrow();
+        faults.addAll(bursts.faults);
+        return new Schedule(end + MINUTE, sorted(faults));
+    }
+
+    /** Between 10 and 16 minutes with 5 to 14 faults in 2 to 4 bursts. */
+    private static Schedule bursts(Dice dice, List<FaultKind> kinds, int hosts, int vms, int datastores) {
         long length = dice.between(10 * MINUTE, 16 * MINUTE);
         int bursts = (int) dice.between(2, 4);
         List<Fault> faults = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
@@ -63,14 +64,15 @@ public final class AcknowledgedIsKept implements Invariant {
         moves.replaceAll((request, known) -> known || request.vm().equals(vm));
     }
 
-    /** A shutdown from inside the guest is a wish too, and a later one. */
+    /** A shutdown from inside the guest is a wish too, and a later one. So is the priority "never", when a run ends. */
     private void guestShutDown(Change.PutVm put, List<Change> transaction) {
         for (Change other : transaction) {
             if (put.vm().requested() == RequestedState.STOPPED
                     && other instanceof Change.RecordProof record
                     && record.vm().equals(put.vm().id())
-                    && record.proof() instanceof Proof.ProcessEnded ended
-                    && ended.cause() == EndCause.GUEST_SHUTDOWN) {
+                    && (put.vm().priority() == RestartPriority.NEVER
+                            || (record.proof() instanceof Proof.ProcessEnded ended
+                                    && ended.cause() == EndCause.GUEST_SHUTDOWN))) {
                 requested.remove(put.vm().id());
                 last.remove(put.vm().id().value());
             }

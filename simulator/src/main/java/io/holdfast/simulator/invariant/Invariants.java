@@ -14,6 +14,7 @@ public final class Invariants {
                 new EpochsNeverDecrease(),
                 new AcknowledgedIsKept(),
                 new BackWithinBound(),
+                new RestartsWhileFaultLasts(),
                 new AlarmsEnd(),
                 new MembersNeverWake(),
                 new PartnersWriteOn(),

@@ -9,6 +9,8 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -29,14 +31,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Section 8, 8: when Holdfast ends a guest on a powered host unasked, it places that VM's next run on another host.
- * Force against a whole host needs one such VM. A host ends a guest by itself only where it can't park it.
+ * That holds for each guest that force hits, unless no lease could prove anything of its host. A host ends a guest by
+ * itself only where it can't park it.
  */
 public final class NoHarm implements Invariant {
     private static final long MILLI = 1_000_000;
+    /** What a guest outlasts that can't be parked. */
+    private static final long GRACE = 30_000 * MILLI;
 
     /** A decision to end guests on a host. It is justified when one of these runs is followed by one elsewhere. */
     private record Debt(SimHost host, long decided, Map<VmId, Long> runs, Set<HostId> chosen, String how) {}
@@ -136,7 +142,13 @@ public final class NoHarm implements Invariant {
             case Change.PutHostFacts put
             when stored.facts().get(put.facts().host()) instanceof HostFacts before
                     && !before.lockOuts().containsAll(put.facts().lockOuts()) ->
-                forced(world, world.host(before.host()), "a lock-out");
+                forced(
+                        world,
+                        world.host(before.host()),
+                        "a lock-out",
+                        process -> put.facts().lockOuts().stream()
+                                .anyMatch(out -> !before.lockOuts().contains(out)
+                                        && process.writable().contains(out.datastore())));
             case Change.PutPlacement put when put.placement().live() -> placed(world, put.placement());
             case Change.RemoveRecovery removed -> choices.remove(removed.vm());
             default -> {}
@@ -161,14 +173,24 @@ public final class NoHarm implements Invariant {
             stopped.add(new RunKey(stop.vm(), stop.run()));
         }
         if (command instanceof Command.PowerOff) {
-            forced(world, world.host(command.host()), "a power-off");
+            forced(world, world.host(command.host()), "a power-off", _ -> true);
         }
     }
 
-    private void forced(World world, SimHost host, String how) {
+    private void forced(World world, SimHost host, String how, Predicate<SimProcess> hits) {
         boolean ends = false;
         for (SimProcess process : host.processes()) {
-            ends |= process.hasGuest() && judged.add(process);
+            if (!process.hasGuest() || !hits.test(process) || judged.contains(process)) {
+                continue;
+            }
+            if (world.troubles.leaseProves(host) && !world.troubles.givenUpAtOnce(host) && !process.incoming()) {
+                guestEnded(world, process, host, Ending.DECISION);
+            } else {
+                ends |= judged.add(process);
+                if (!asked(world, process.vm.id(), host)) {
+                    requirePatience(world, process.vm.id(), host, how + " hits " + process.vm.id());
+                }
+            }
         }
         StoredState stored = world.database.stored();
         Map<VmId, Long> runs = new TreeMap<>();
@@ -201,11 +223,17 @@ public final class NoHarm implements Invariant {
                 if (process.incoming() && !choices.containsKey(process.vm.id())) {
                     throw violated(guest + " has arrived whole by a live move, and is ended");
                 }
-                owe(world, host, Map.of(process.vm.id(), process.run), "its end");
+                requirePatience(world, process.vm.id(), host, guest + " is ended");
+                if (!makesWay(world.database.stored(), process.vm.id())) {
+                    owe(world, host, Map.of(process.vm.id(), process.run), "its end");
+                }
             }
             case SELF_FENCE -> {
                 if (!world.troubles.cannotBeParked(process, host)) {
                     throw violated(guest + " is killed by its host, though it could be parked");
+                }
+                if (world.troubles.hadGrants(process, host) && lasted(world, host) < GRACE) {
+                    throw violated(guest + " is killed by its host after only " + lasted(world, host) / MILLI + " ms");
                 }
             }
             case WATCHDOG -> {
@@ -239,7 +267,7 @@ public final class NoHarm implements Invariant {
             throw violated(what + ", though nobody asked for it and no other host is chosen");
         }
         long decided = made.stream().mapToLong(Choice::nanos).min().orElseThrow();
-        requirePatience(world, host, what);
+
         debts.add(new Debt(
                 host,
                 decided,
@@ -248,17 +276,41 @@ public final class NoHarm implements Invariant {
                 what));
     }
 
-    /** What the settings promise: no trouble that is shorter than both the patience and E costs a guest, but a hang. */
-    private void requirePatience(World world, SimHost host, String what) {
-        long promised = Math.min(
-                world.profile().expiryNanos(),
-                MILLI * world.database.stored().cluster().settings().patienceMillis());
-        long lasted = world.troubles.until(host) - world.troubles.since(host);
-        // A pause begins up to one report after the last one, and the host's last renewal may be a little older.
-        if (lasted < promised - 2 * world.profile().renewNanos() - 500 * MILLI
-                && world.troubles.hindered(host) < world.troubles.since(host)) {
-            throw violated(what + " after a trouble of only " + lasted / MILLI + " ms");
+    /** It is never restarted itself, and a strict rule ties it to a VM that can't restart while it lives. */
+    private boolean makesWay(StoredState stored, VmId id) {
+        return stored.vms().get(id) instanceof Vm vm
+                && vm.priority() == RestartPriority.NEVER
+                && stored.rules().values().stream()
+                        .filter(rule -> rule instanceof Rule.Together together
+                                && together.strict()
+                                && rule.vms().contains(id))
+                        .flatMap(rule -> rule.vms().stream())
+                        .anyMatch(other -> !other.equals(id) && choices.containsKey(other));
+    }
+
+    /** The waits of docs/concepts/failover.md. */
+    private void requirePatience(World world, VmId id, SimHost host, String what) {
+        StoredState stored = world.database.stored();
+        long promised = stored.vms().get(id) instanceof Vm vm
+                ? MILLI * stored.cluster().settings().patienceMillis(vm.ha())
+                : 0;
+        if (world.troubles.givenUpAtOnce(host)) {
+            return;
         }
+        if (world.troubles.looksDead(host)) {
+            promised = Math.min(promised, world.profile().expiryNanos());
+        } else if (world.troubles.showedLife(host)) {
+            promised *= 4;
+        }
+        // A pause begins up to one report after the last one, and the host's last renewal may be a little older.
+        if (lasted(world, host) < promised * 99 / 100 - 2 * world.profile().renewNanos() - 500 * MILLI) {
+            throw violated(what + " after a trouble of only " + lasted(world, host) / MILLI + " of " + promised / MILLI
+                    + " ms");
+        }
+    }
+
+    private static long lasted(World world, SimHost host) {
+        return world.troubles.until(host) - world.troubles.since(host);
     }
 
     private void placed(World world, Placement next) {

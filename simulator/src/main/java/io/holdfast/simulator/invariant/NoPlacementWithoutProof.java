@@ -2,7 +2,6 @@ package io.holdfast.simulator.invariant;
 
 import io.holdfast.core.Change;
 import io.holdfast.core.StoredState;
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -157,14 +156,8 @@ public final class NoPlacementWithoutProof implements Invariant {
                 expired.datastore().equals(disk.datastore())
                         && expired.generation() >= former.generationOn(disk.datastore())
                         && expired.unchangedMillis() >= world.profile().expiryNanos() / 1_000_000
-                        && expiryProves(world, disk)
                         && world.host(former.host()).hasWatchdog();
             case null -> false;
         };
-    }
-
-    private static boolean expiryProves(World world, Disk disk) {
-        Datastore datastore = world.database.stored().datastores().get(disk.datastore());
-        return datastore != null && datastore.expiryProves();
     }
 }

@@ -17,6 +17,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostMemory;
 import io.holdfast.core.inventory.HostNetwork;
+import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
@@ -31,6 +32,8 @@ import io.holdfast.core.settings.ShutdownPolicy;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +110,21 @@ public final class Inventory {
                     members.stream().map(Vm::id).toList())));
         }
         return stored.apply(changes);
+    }
+
+    /** Every other VM is encrypted, unless its disks are whole LUNs. */
+    public static StoredState withEncryption(StoredState stored) {
+        UnaryOperator<Disk> encrypt = disk -> disk.shared()
+                        || Objects.requireNonNull(stored.datastores().get(disk.datastore()))
+                                        .location()
+                                instanceof Datastore.Location.Iscsi
+                ? disk
+                : new Disk(disk.id(), disk.datastore(), KeyId.into(disk.volume(), KeyId.PREVIEW), GIB, disk.readOnly());
+        return stored.apply(stored.vms().values().stream()
+                .filter(vm -> vm.ownershipIndex() % 2 == 1)
+                .map(vm -> new Change.PutVm(
+                        vm.withDisks(vm.disks().stream().map(encrypt).toList())))
+                .toList());
     }
 
     /** Each host has one device, and the first two VMs need one. Work on a host may restart them. */

@@ -51,9 +51,10 @@ final class PowerCommands {
         int sign = power == PowerState.ON ? bmc.signAtAddress() : Event.PowerRead.NO_SIGN;
         // The shell tells of a regular "off" only when two in a row say so.
         if (power != PowerState.OFF || !operation.equals(OperationId.NOBODY)) {
+            long at = answerAt(bmc);
+            long millis = (at - world.now()) / 1_000_000;
             world.at(
-                    answerAt(bmc),
-                    () -> manager.learn(now -> new Event.PowerRead(now, host, operation, power, "", sign)));
+                    at, () -> manager.learn(now -> new Event.PowerRead(now, host, operation, power, "", sign, millis)));
         }
     }
 

@@ -93,7 +93,7 @@ public class ProductRules {
         return false;
     }
 
-    /** Whether a start on Ceph blocklists this client of its shared image. */
+    /** Whether a start on Ceph blocklists this client of its images. */
     public boolean takesOver(VmId starting, VmId client) {
         return starting.equals(client);
     }

@@ -25,6 +25,8 @@ public final class SimBmc {
     private int lies;
     private long liedAt = Long.MIN_VALUE / 2;
     private int lazy;
+    private int busy;
+    private long slowNanos;
     /** A wrong "off" counts for so long at most: a renewal that lands after it contradicts it. */
     private static final long BELIEVED = 5_000 * MILLI;
 
@@ -46,6 +48,33 @@ public final class SimBmc {
     /** Shows the power state of a while ago. */
     public void lagging(boolean on) {
         lagging += on ? 1 : -1;
+    }
+
+    /** Each answer takes so much longer. */
+    public void slow(long nanos) {
+        slowNanos = nanos;
+    }
+
+    /** Takes no sign of life from its host. */
+    public void busy(boolean on) {
+        busy += on ? 1 : -1;
+    }
+
+    /** Whoever asks at this host's address hears the truth about it. */
+    boolean sound() {
+        return behindAddress == this && dead == 0 && saysOff == 0 && lies == 0;
+    }
+
+    boolean isBusy() {
+        return busy > 0;
+    }
+
+    boolean takesSign() {
+        return sign >= 0 && busy == 0;
+    }
+
+    long slowNanos() {
+        return slowNanos;
     }
 
     /** Its next read is wrong. */
@@ -132,7 +161,7 @@ public final class SimBmc {
     }
 
     void leaveSign() {
-        sign += sign < 0 ? 0 : 1;
+        sign += takesSign() ? 1 : 0;
     }
 
     int signAtAddress() {
@@ -161,7 +190,9 @@ public final class SimBmc {
     }
 
     long answerNanos() {
-        return behindAddress.dead > 0 ? DRIVER_TIMEOUT : world.dice().between(30 * MILLI, 250 * MILLI);
+        return behindAddress.dead > 0
+                ? DRIVER_TIMEOUT
+                : behindAddress.slowNanos + world.dice().between(30 * MILLI, 250 * MILLI);
     }
 
     /** True: accepted. */

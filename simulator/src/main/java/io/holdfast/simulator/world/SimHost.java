@@ -21,9 +21,6 @@ public final class SimHost {
      */
     private static final long SHORT_FLIGHT = 20 * MILLI;
 
-    /** Ends before any boot can: a new boot proves that nothing of the old one is left. */
-    private static final long LONG_FLIGHT = 14_000 * MILLI;
-
     private static final long LOOK = 20 * MILLI;
 
     public final HostId id;
@@ -218,7 +215,7 @@ public final class SimHost {
         for (SimProcess process : List.copyOf(processes.values())) {
             processes.remove(process.vm.id());
             if (!process.incoming) {
-                world.truth.writerGone(process, this, world.dice().between(0, flight(process, flightNanos)));
+                world.truth.writerGone(process, this, world.dice().between(0, flightNanos));
             }
         }
         for (SimStorage storage : world.storages) {
@@ -228,13 +225,7 @@ public final class SimHost {
         world.truth.hostPower(this, false);
     }
 
-    /** Where operations of a dead client may wait in the storage, its last writes land late. */
-    private long flight(SimProcess process, long usual) {
-        boolean waits = usual > SHORT_FLIGHT && operationsWait(process);
-        return waits ? Math.max(usual, LONG_FLIGHT) : usual;
-    }
-
-    /** It has a disk where they may, on storage that takes them from here. */
+    /** It has a disk on a storage in which operations may wait, and which takes them from here. */
     boolean operationsWait(SimProcess process) {
         return process.writable.stream()
                 .map(world::storage)

@@ -235,6 +235,9 @@ public final class SimManager extends Actor {
             case LeadershipAction.BeginActing begin -> {
                 world.say(who(), "leads with epoch " + begin.epoch());
                 state = state.reload(world.rules.read(world.database.stored()));
+                if (world.keysLocked()) {
+                    handle(world.keys(now()));
+                }
                 handle(new Event.BecameLeader(now(), begin.epoch()));
                 state.hosts().keySet().forEach(bmcs::connected);
             }

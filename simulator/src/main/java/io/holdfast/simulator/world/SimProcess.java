@@ -23,6 +23,7 @@ public final class SimProcess {
     final List<DatastoreId> leased;
 
     boolean running;
+    long runningSince = Long.MAX_VALUE;
     /** In uninterruptible sleep: SIGKILL does not end it, only a reset of the host does. */
     boolean stuck;
 

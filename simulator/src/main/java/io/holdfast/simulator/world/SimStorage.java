@@ -29,10 +29,7 @@ public final class SimStorage {
 
     private final boolean[] refused;
     private final @Nullable OperationId[] lastOrders;
-    /**
-     * Operations of a client that is dead may still wait in here, longer than the bound X (Ceph): an expired lease is
-     * no proof.
-     */
+    /** Operations of a client that is dead may still wait in here, longer than the bound X (Ceph). */
     final boolean operationsWait;
 
     /** A network file system: the kernel of a host holds writes for as long as its path is cut. */

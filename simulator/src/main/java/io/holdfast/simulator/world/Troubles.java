@@ -1,5 +1,6 @@
 package io.holdfast.simulator.world;
 
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.VmId;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,17 @@ public final class Troubles {
         long since = NEVER;
         long until = NEVER;
         long hindered = NEVER;
+        long signStalled = NEVER;
+        /** It had grants with their grace when this trouble began. */
+        boolean granted;
+        /**
+         * The last instant at which its trouble was not just the loss of both its management network and its storage.
+         */
+        long notJustCutOff = NEVER;
+        /** The first instant of this trouble at which a leader could not have read its BMC. */
+        long bmcAway = Long.MAX_VALUE;
+        /** The same for a moving sign of life. */
+        long signAway = Long.MAX_VALUE;
 
         /** Guests that it has handed over, until a leader has stored that. */
         final List<SimProcess> handedOver = new ArrayList<>();
@@ -27,6 +39,9 @@ public final class Troubles {
     }
 
     private final World world;
+    private long epoch;
+    private long ledSince;
+    private long grantsSince;
     private final List<Record> records = new ArrayList<>();
 
     Troubles(World world) {
@@ -48,6 +63,52 @@ public final class Troubles {
     /** The last instant at which its keeper did not work, or had a run that it could neither park nor end. */
     public long hindered(SimHost host) {
         return look(host).hindered;
+    }
+
+    /** Since when one manager has led, with a database that it believes. */
+    public long ledSince() {
+        return ledSince;
+    }
+
+    /** A leader could take its latest trouble for a hang, or for a power loss that has taken the BMC along. */
+    public boolean looksDead(SimHost host) {
+        Record record = look(host);
+        // A leader may have begun to count later than the trouble did.
+        boolean fromStart = record.notJustCutOff < record.since && ledSince < record.since;
+        return record.hindered >= record.since
+                || record.bmcAway < (fromStart ? twoReads(host, record) : Long.MAX_VALUE);
+    }
+
+    /** Its sign of life has stopped, in a cluster that has asked for a power-off then. */
+    public boolean givenUpAtOnce(SimHost host) {
+        Record record = look(host);
+        return world.database.stored().cluster().settings().powerOffOnHang()
+                && Math.max(record.hindered, record.signStalled) >= record.since;
+    }
+
+    /** It has only been cut off, and its BMC could show the leader that it lives. */
+    public boolean showedLife(SimHost host) {
+        Record record = look(host);
+        return record.notJustCutOff < record.since
+                && ledSince < record.since
+                && record.signAway > twoReads(host, record)
+                && world.start.hosts().get(host.id) instanceof Host known
+                && known.bmc() != null;
+    }
+
+    private static long twoReads(SimHost host, Record record) {
+        return record.since + 4000 * MILLI + 2 * host.bmc.slowNanos();
+    }
+
+    /** An expiry of its leases would be seen, and would prove something. */
+    public boolean leaseProves(SimHost host) {
+        return host.hasWatchdog() && world.hosts.stream().noneMatch(each -> each.oldAgent);
+    }
+
+    /** Grants carried this run when the latest trouble of its host began. */
+    public boolean hadGrants(SimProcess process, SimHost host) {
+        Record record = look(host);
+        return record.granted && record.hindered < record.since && process.runningSince < record.since - UNTOLD;
     }
 
     /** Its host has no other way to keep it from writing. */
@@ -103,6 +164,14 @@ public final class Troubles {
     }
 
     private void keepLooking() {
+        long present = world.leader() instanceof SimManager leader && !world.database.isOld()
+                ? leader.state().epoch()
+                : 0;
+        ledSince = present == 0 || present != epoch ? world.now() : ledSince;
+        epoch = present;
+        grantsSince = world.database.isOld() || world.hosts.stream().anyMatch(host -> host.oldAgent)
+                ? world.now()
+                : grantsSince;
         world.hosts.forEach(this::look);
         world.at(world.now() + LOOK, this::keepLooking);
     }
@@ -124,8 +193,14 @@ public final class Troubles {
                 || !(world.leader() instanceof SimManager leader
                         && world.link(host, leader).sound());
         if (hindered || withoutStorage || unheard || host.businessDown > 0 || host.anyParked()) {
-            record.since = now - record.until > UNTOLD ? now - LOOK : record.since;
+            if (now - record.until > UNTOLD) {
+                record.since = now - LOOK;
+                record.granted = !host.oldKeeper && now - grantsSince > UNTOLD;
+                record.bmcAway = Long.MAX_VALUE;
+                record.signAway = Long.MAX_VALUE;
+            }
             record.until = now;
+            noteEvidence(host, record, hindered);
         }
         record.hindered = hindered ? now : record.hindered;
         if (!host.agent.works() && record.slotTellsAfter != Long.MAX_VALUE) {
@@ -135,5 +210,16 @@ public final class Troubles {
             failed(host);
         }
         return record;
+    }
+
+    private void noteEvidence(SimHost host, Record record, boolean hindered) {
+        long now = world.now();
+        boolean read = world.leader() instanceof SimManager leader && leader.controlReachable() && host.bmc.sound();
+        record.bmcAway = read ? record.bmcAway : Math.min(record.bmcAway, now);
+        record.signAway = read && host.bmc.takesSign() ? record.signAway : Math.min(record.signAway, now);
+        record.signStalled = host.bmc.isBusy() ? now : record.signStalled;
+        boolean cutOff = world.network.isolated(host.index)
+                && world.storages.stream().allMatch(storage -> storage.hangs(host.index));
+        record.notJustCutOff = cutOff && !hindered && host.businessDown == 0 ? record.notJustCutOff : now;
     }
 }

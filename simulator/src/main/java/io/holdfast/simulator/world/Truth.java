@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.VmId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -33,6 +34,11 @@ public final class Truth {
     private final List<Listener> listeners = new ArrayList<>();
     private final TreeMap<VmId, List<Writer>> writers = new TreeMap<>();
 
+    /**
+     * Runs on Ceph that were cut short. Their operations may wait in an OSD for any time, until they are blocklisted.
+     */
+    private final Map<VmId, SimProcess> queued = new TreeMap<>();
+
     Truth(World world, List<Invariant> invariants) {
         this.world = world;
         this.invariants = List.copyOf(invariants);
@@ -54,7 +60,11 @@ public final class Truth {
 
     /** The same without this process, whose own writes may be in flight when its host is let in again. */
     public List<String> writersBeside(SimProcess one) {
-        return writers(one.vm.id(), process -> process != one);
+        List<String> all = new ArrayList<>(writers(one.vm.id(), process -> process != one));
+        if (queued.get(one.vm.id()) instanceof SimProcess former && former.run < one.run) {
+            all.add("run " + former.run + " (queued in Ceph)");
+        }
+        return all;
     }
 
     private List<String> writers(VmId vm, Predicate<SimProcess> counts) {
@@ -74,6 +84,9 @@ public final class Truth {
 
     /** The former run stays a writer here, so that the take-over hides no wrong proof. */
     void takesOver(SimProcess starting) {
+        if (world.rules.takesOver(starting.vm.id(), starting.vm.id())) {
+            queued.remove(starting.vm.id());
+        }
         for (Disk disk : starting.vm.disks()) {
             if (disk.shared() && world.storage(disk.datastore()).operationsWait) {
                 writers.values().stream()
@@ -116,10 +129,6 @@ public final class Truth {
                     list.remove(writer);
                     list.add(new Writer(writer.process, host, true));
                     world.at(world.now() + world.dice().between(0, overNanos), () -> landed(writer.process, host));
-                } else if (writer.flying && !host.operationsWait(writer.process)) {
-                    // What waited is dropped; elsewhere the usual bound holds.
-                    long bound = host.resetAt + world.profile().inFlightNanos();
-                    world.at(Math.max(bound, world.now() + overNanos), () -> landed(writer.process, host));
                 }
             }
         }
@@ -139,6 +148,7 @@ public final class Truth {
     /** Frozen: no writer any more, unless the kernel still holds a write of it. */
     void parked(SimProcess process, SimHost host) {
         invariants.forEach(invariant -> invariant.parked(world, process, host));
+        leavesOperations(process, host);
         if (process.writesHeld == 0) {
             writers.getOrDefault(process.vm.id(), new ArrayList<>()).removeIf(writer -> writer.process == process);
         }
@@ -147,6 +157,7 @@ public final class Truth {
 
     void woken(SimProcess process, SimHost host) {
         invariants.forEach(invariant -> invariant.woken(world, process, host));
+        queued.remove(process.vm.id(), process);
         if (canWrite(process, host)) {
             writerBegins(process, host);
         }
@@ -171,12 +182,16 @@ public final class Truth {
 
     void running(SimProcess process, SimHost host) {
         process.hasGuest = true;
+        process.runningSince = world.now();
         listeners.forEach(listener -> listener.vmRunning(process, host));
     }
 
     void writerGone(SimProcess process, SimHost host, long flightNanos) {
         List<Writer> list = writers.getOrDefault(process.vm.id(), new ArrayList<>());
         boolean wrote = list.removeIf(writer -> writer.process == process);
+        if (wrote && !process.shutsDown && !process.handedOver && process.migration == null) {
+            leavesOperations(process, host);
+        }
         if (!process.parked) {
             listeners.forEach(listener -> listener.vmDown(process, host));
         }
@@ -186,6 +201,12 @@ public final class Truth {
         }
         list.add(new Writer(process, host, true));
         world.at(world.now() + flightNanos, () -> landed(process, host));
+    }
+
+    private void leavesOperations(SimProcess process, SimHost host) {
+        if (host.operationsWait(process)) {
+            queued.put(process.vm.id(), process);
+        }
     }
 
     private void landed(SimProcess process, SimHost host) {

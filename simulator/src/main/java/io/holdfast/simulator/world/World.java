@@ -2,10 +2,12 @@ package io.holdfast.simulator.world;
 
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.core.Event;
+import io.holdfast.core.Now;
 import io.holdfast.core.Request;
 import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
 import java.util.ArrayList;
@@ -49,6 +51,7 @@ public final class World {
     private long now;
     private long skipped;
     private int repeatPercent;
+    private boolean keysLocked;
     private final Set<VmId> breaking = new TreeSet<>();
 
     /** What single VMs do that differs from a healthy one. */
@@ -123,6 +126,20 @@ public final class World {
         leaseChanged = true;
         request(new Request.ChangeSettings(
                 database.stored().cluster().settings().withLease(longer)));
+    }
+
+    /** The managers lose the key of the encrypted VMs, or get it back. */
+    public void lockKeys(boolean on) {
+        keysLocked = on;
+        managers.forEach(manager -> manager.learn(this::keys));
+    }
+
+    public boolean keysLocked() {
+        return keysLocked;
+    }
+
+    Event keys(Now at) {
+        return new Event.KeysLocked(at, keysLocked ? List.of(KeyId.PREVIEW) : List.of());
     }
 
     /** The one source of chance. */
