@@ -3,10 +3,14 @@ package io.holdfast.manager;
 import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.health.PowerState;
 import io.holdfast.protocol.agent.CephOsd;
 import io.holdfast.protocol.agent.CephStatus;
+import io.holdfast.protocol.agent.Report;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +56,51 @@ class StorageHostTest {
             cluster.host("host1").powerOff();
             agents.hangUp(cluster.host("host1"));
             aDeadHostKeepsNoMonitorOnTheList(manager);
+        }
+    }
+
+    @Test
+    void cephHearsOfABrokenPathAndOfADeadHost(@TempDir Path directory) {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 3, 0);
+            agents.ceph = CephStatus.newBuilder()
+                    .setFsid("11111111-2222-3333-4444-555555555555")
+                    .setReplicas(3)
+                    .setMinReplicas(2)
+                    .setFailureDomain("host")
+                    .build();
+            List<String> orders = new CopyOnWriteArrayList<>();
+            for (String name : List.of("host1", "host2", "host3")) {
+                cluster.host(name).hardware =
+                        Report.newBuilder().setServiceMemoryBytes(1).build();
+                cluster.host(name).ceph = (asked, result) -> {
+                    result.getCephStatusBuilder()
+                            .getMemberBuilder()
+                            .setName(name)
+                            .setWithdrawn(orders.contains(name + " leaves"))
+                            .setKeyMissing(name.equals("host3"))
+                            .addAllUnreached(name.equals("host1") ? List.of("host2") : List.of());
+                    if (asked.getWithdraw()) {
+                        orders.add(name + " leaves");
+                    } else if (asked.hasDeadHostName()) {
+                        orders.add(asked.getDeadHostName() + " is dead");
+                    }
+                };
+            }
+            manager.post("/datastores", """
+        {"name": "fast", "ceph": {"monitors": ["10.0.2.1"], "pool": "holdfast", "username": "holdfast",
+         "key": "AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ=="}}""");
+            agents.advance(Duration.ofSeconds(40));
+            assertThat(orders).containsOnly("host1 leaves");
+            assertThat(manager.get("/alarms").body().toString())
+                    .contains("host1 and host2", "host1 is kept out", "host3 lacks the key");
+
+            cluster.host("host2").powerOff();
+            panel.set(cluster.bmc("host2"), PowerState.OFF);
+            agents.advance(Duration.ofSeconds(10));
+            assertThat(orders).containsOnlyOnce("host2 is dead");
         }
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.holdfast.manager.link.AgentListener;
 import io.holdfast.protocol.agent.Carried;
+import io.holdfast.protocol.agent.CephRequest;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
@@ -220,6 +221,8 @@ final class TwinHost {
             .setSamples(100)
             .setBytesPerSecond(1L << 30);
 
+    volatile BiConsumer<CephRequest, CommandResult.Builder> ceph = (_, _) -> {};
+
     /** What it reports besides. */
     volatile Report hardware = Report.getDefaultInstance();
     /** It tells them when it connects. */
@@ -401,7 +404,7 @@ final class TwinHost {
             }
             case MEASURE -> measures.accept(command.getMeasure(), result);
             case SUPPORT_REPORT -> result.setToken(world.supportReport);
-            case CEPH -> result.setCephStatus(world.ceph);
+            case CEPH -> ceph.accept(command.getCeph(), result.setCephStatus(world.ceph));
             case INSPECT_LUN -> result.setLun(world.lun);
             case STORAGE -> world.storage.answer(command.getStorage(), world.files, result);
             case PROBE_DATASTORE -> {

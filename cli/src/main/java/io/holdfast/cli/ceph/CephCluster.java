@@ -152,6 +152,7 @@ final class CephCluster {
             if (named.contains(host.name()) || named.size() < REPLICAS) {
                 step.detail(host.name());
                 host.call("add_monitor", host.name());
+                host.call("equip_agent");
                 named.add(host.name());
             }
         }

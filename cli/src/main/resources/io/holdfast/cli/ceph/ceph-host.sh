@@ -8,6 +8,7 @@ conf=/etc/ceph/ceph.conf
 admin=/etc/ceph/ceph.client.admin.keyring
 mark=/etc/ceph/holdfast-member
 lib=/var/lib/ceph
+agent_key=/etc/ceph/holdfast-agent.key
 pool=holdfast
 noout=holdfast-ceph-noout.service
 
@@ -205,6 +206,20 @@ add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
   fi
   install_lazy_bcrypt
   start mgr "$1" true
+}
+
+# Lets the agent beside a monitor mark OSDs down. The pool's key must not do that, because each QEMU has it.
+equip_agent() {
+  rights="allow r, allow command 'osd down'"
+  for verb in set-group unset-group; do rights="$rights, allow command 'osd $verb' with flags=noup"; done
+  key=$(ceph auth get-or-create-key client.holdfast-agent mon "$rights")
+  echo "$key" | put $agent_key 600
+  # The pool then waits for the read leases of those OSDs, which last this share of the grace.
+  grace=$(ceph config get osd osd_heartbeat_grace)
+  [ "$grace" -lt 10 ] || ceph config assimilate-conf -i /dev/stdin <<X
+[global]
+osd_pool_default_read_lease_ratio = 0.4
+X
 }
 
 # The grace outlasts a bond's change of 3 s with TCP's retries. An OSD gives up after six false deaths in ten minutes.
@@ -416,5 +431,5 @@ leave() { # HOST
   rm -f /etc/systemd/system/$noout
   stop mgr "$1"
   stop mon "$1"
-  rm -f $admin $conf $mark
+  rm -f $admin $agent_key /etc/ceph/holdfast-withdrawn $conf $mark
 }

@@ -108,6 +108,7 @@ class CephBuildTest {
         Run run = datastore(CREATE + " --yes --json");
         assertThat(run.out()).as(run.err()).startsWith("{\"applied\":true").doesNotContain("secret");
         assertThat(changes()).startsWith("found 2", "enrol 1", "enrol 3").endsWith("add_disk 3", "make_pool 2");
+        assertThat(changes()).contains("equip_agent 1", "equip_agent 2", "equip_agent 3");
         assertThat(server.requests().getLast().body()).contains("203.0.113.1:3300", "secret");
     }
 

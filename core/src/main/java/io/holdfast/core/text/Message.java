@@ -743,6 +743,18 @@ public enum Message implements Wording {
             ERROR,
             "Datastore {0} may pause for {1} ms when a Ceph host dies, but virtual machines survive only {2} ms. Choose a longer lease profile, such as array.",
             "Ceph 主机故障时，数据存储 {0} 可能中断 {1} 毫秒，而虚拟机只能承受 {2} 毫秒。请改用更长的租约配置，例如 array。"),
+    ALARM_CEPH_PATH(
+            ERROR,
+            "The storage hosts {1} and {2} of datastore {0} don't reach each other. Mend the network between them.",
+            "数据存储 {0} 的存储主机 {1} 与 {2} 互不可达。请修复两者之间的网络。"),
+    ALARM_CEPH_WITHDRAWN(
+            WARNING,
+            "{1} is kept out of the Ceph of datastore {0} until its network has worked for two minutes. Its own guests may stand still.",
+            "在网络恢复满两分钟之前，{1} 暂时退出数据存储 {0} 的 Ceph。该主机上的虚拟机可能停顿。"),
+    ALARM_CEPH_KEY(
+            WARNING,
+            "{1} lacks the key to tell Ceph of a dead host, so datastore {0} pauses for longer. Expand the datastore with a host and a disk that it has already.",
+            "{1} 缺少向 Ceph 报告主机故障所需的密钥，因此数据存储 {0} 的暂停时间更长。请用其已有的一台主机和一块磁盘再执行一次扩容。"),
     ALARM_CEPH_ADDRESS(
             ERROR,
             "Several hosts reach datastore {0} from {1}, so Ceph can't lock one of them out. Give each host its own address, without NAT.",

@@ -1,5 +1,6 @@
 package io.holdfast.manager.datastores;
 
+import io.holdfast.manager.ceph.CephMembers;
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.link.CephRequests;
@@ -15,6 +16,12 @@ public final class DatastoresFeature {
                 frame.clusters(), new CephRequests(frame.calls()), frame::wallMillis, frame.alarms()::tell);
         ceph.start(frame.workers());
         frame.alarms().add(ceph::alarms);
+        new CephMembers(
+                        frame.clusters(),
+                        new CephRequests(frame.calls()),
+                        frame.workers(),
+                        frame.alarms().standing())
+                .start();
         SanWatch san = new SanWatch(frame::wallMillis, frame.alarms()::tell);
         san.start(frame.workers(), frame.clusters()::states, new SanRequests(frame.calls()));
         frame.alarms().add(san::alarms);

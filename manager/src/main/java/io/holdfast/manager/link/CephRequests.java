@@ -8,15 +8,21 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.store.StorageException;
+import io.holdfast.protocol.agent.CephMember;
 import io.holdfast.protocol.agent.CephRequest;
 import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.Command;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Has hosts talk to Ceph, because a manager need not reach the storage network. Each method waits for the answer. */
 public record CephRequests(HostCalls calls) {
+    private static final Duration SURVEY_LIMIT = Duration.ofSeconds(6);
+
     /** Done with a CephStatus. The datastore need not be in the inventory yet. */
     public HostCalls.Work status(State state, Datastore datastore) {
         Host holder = leaseHolder(state, datastore);
@@ -43,6 +49,36 @@ public record CephRequests(HostCalls calls) {
                 state.hosts().get(host),
                 datastore,
                 CephRequest.newBuilder().setLetIn(true));
+    }
+
+    /** Done when Ceph counts no longer on the dead host. */
+    public HostCalls.Work tellDead(State state, Host messenger, Datastore datastore, Host dead) {
+        return ask(state, messenger, datastore, CephRequest.newBuilder().setDeadHostName(dead.name()));
+    }
+
+    /** Keeps the host's monitor and OSDs out of Ceph for a while, or brings them back. */
+    public HostCalls.Work withdraw(State state, Host host, Datastore datastore, boolean out) {
+        return ask(state, host, datastore, CephRequest.newBuilder().setWithdraw(out));
+    }
+
+    /** The answers of those hosts that run a monitor of a Ceph that Holdfast has built. */
+    public Map<Host, CephMember> survey(State state, List<Host> hosts, Datastore datastore) {
+        CephRequest.Builder request = CephRequest.newBuilder().setSurvey(true);
+        try {
+            request.setDatastore(AgentCommands.datastore(datastore));
+        } catch (StorageException wrongKey) {
+            // The question for the status raises the alarm.
+            return Map.of();
+        }
+        Map<Host, CephMember> members = new LinkedHashMap<>();
+        calls.workOfEach(state, hosts, Command.newBuilder().setCeph(request), SURVEY_LIMIT)
+                .forEach((host, answer) -> {
+                    if (answer instanceof HostCalls.Work.Done done
+                            && done.result().getCephStatus().hasMember()) {
+                        members.put(host, done.result().getCephStatus().getMember());
+                    }
+                });
+        return members;
     }
 
     /** Any of them, so that a second try need not fail as the first did. */

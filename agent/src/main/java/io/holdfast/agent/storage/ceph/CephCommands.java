@@ -32,6 +32,7 @@ public final class CephCommands implements Runnable {
     private final Supplier<Welcome> welcome;
     private final Predicate<String> vmsAlive;
     private final Predicate<String> wantsLease;
+    private final StorageHost storageHost = new StorageHost();
     private final List<File> abandonedUploads = new ArrayList<>(Spool.waiting());
 
     /**
@@ -48,6 +49,9 @@ public final class CephCommands implements Runnable {
 
     public CommandResult carryOut(Command command) {
         CephRequest asked = command.getCeph();
+        if (asked.hasDeadHostName() || asked.hasSurvey() || asked.hasWithdraw()) {
+            return storageHost.carryOut(command.getOperationId(), asked);
+        }
         CephPool pool = asked.getDatastore().getCeph();
         Set<String> hosts = new TreeSet<>(Set.of(hostId));
         welcome.get().getPeersList().forEach(peer -> hosts.add(peer.getHostId()));
@@ -59,7 +63,7 @@ public final class CephCommands implements Runnable {
                     done.setMessage("Ceph blocklist "
                             + String.join(", ", Blocklist.lockOut(rados, asked.getLockOutHostId(), hosts)));
                 case LET_IN -> letIn(rados, pool);
-                case KIND_NOT_SET -> throw new IOException("this agent doesn't know the request; upgrade it");
+                default -> throw new IOException("this agent doesn't know the request; upgrade it");
             }
             return done.build();
         } catch (IOException e) {
@@ -87,6 +91,7 @@ public final class CephCommands implements Runnable {
         try {
             while (true) {
                 Thread.sleep(LOOK_MILLIS);
+                storageHost.rejoinIfForgotten(System.nanoTime());
                 if (welcome.get().getDatastoresList().stream().anyMatch(Datastore::hasCeph)) {
                     abandonedUploads.removeIf(upload -> upload.delete() || !upload.exists());
                 }

@@ -179,7 +179,7 @@ public final class CephState {
                 .toList();
     }
 
-    private static List<CephOsd> osds(Rados rados) throws IOException {
+    static List<CephOsd> osds(Rados rados) throws IOException {
         List<JsonObject> nodes = objects(rados.ask("osd tree").getAsJsonObject().get("nodes"));
         Map<Integer, String> parents = new HashMap<>();
         for (JsonObject node : nodes) {
@@ -200,7 +200,7 @@ public final class CephState {
                 .toList();
     }
 
-    private static JsonObject find(JsonElement list, String field, String value) throws IOException {
+    static JsonObject find(JsonElement list, String field, String value) throws IOException {
         return objects(list).stream()
                 .filter(each -> each.get(field).getAsString().equals(value))
                 .findFirst()

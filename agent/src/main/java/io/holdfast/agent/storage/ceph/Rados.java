@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage.ceph;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -15,6 +16,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 /** A connection to one pool, for one thread at a time. It reads no ceph.conf and no keyring of the host. */
@@ -188,9 +190,7 @@ public final class Rados implements AutoCloseable {
         JsonObject command = new JsonObject();
         command.addProperty("prefix", prefix);
         command.addProperty("format", "json");
-        arguments.forEach((name, value) -> command.add(
-                name,
-                value instanceof Number number ? new JsonPrimitive(number) : new JsonPrimitive(value.toString())));
+        arguments.forEach((name, value) -> command.add(name, json(value)));
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment commands = arena.allocateFrom(ValueLayout.ADDRESS, arena.allocateFrom(command.toString()));
             MemorySegment answer = arena.allocate(ValueLayout.ADDRESS);
@@ -210,6 +210,15 @@ public final class Rados implements AutoCloseable {
             check("run '" + prefix + "'", result);
             return text.isBlank() ? new JsonObject() : JsonParser.parseReader(new JsonReader(new StringReader(text)));
         }
+    }
+
+    private static JsonElement json(Object value) {
+        if (value instanceof List<?> values) {
+            JsonArray array = new JsonArray();
+            values.forEach(each -> array.add(String.valueOf(each)));
+            return array;
+        }
+        return value instanceof Number number ? new JsonPrimitive(number) : new JsonPrimitive(value.toString());
     }
 
     /** Copies and frees a buffer that librados has made. */
