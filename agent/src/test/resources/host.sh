@@ -99,6 +99,17 @@ while read -r command; do
       nsenter -t "$storage" -n sh -c 'echo 8 >/proc/sys/net/ipv4/conf/t0/arp_ignore'
       ip neighbour flush dev s0
       ;;
+    card) # The storage is reached through a bridge. As in a card, the host can't drop what waits there, but its sockets count it.
+      ip netns add card
+      ip link add c0 address 2:0:0:0:0:1 type veth peer name c1 netns card
+      ip -n card link add c2 type veth peer name c3 address 2:0:0:0:0:2 netns "$storage"
+      printf 'link %s\n' 'add ring up type bridge' 'set c1 master ring up' 'set c2 master ring up' | ip -n card -batch -
+      bridge -n card fdb replace 2:0:0:0:0:2 dev c2 master static
+      printf '%s\n' 'link set c3 up' 'neighbour add 10.99.2.1 lladdr 2:0:0:0:0:1 dev c3' 'route add 10.99.2.1 dev c3' |
+        nsenter -t "$storage" -n ip -batch -
+      printf '%s\n' 'link set c0 up' 'neighbour add 10.99.2.2 lladdr 2:0:0:0:0:2 dev c0' 'route add 10.99.2.2 dev c0 src 10.99.2.1' |
+        ip -batch -
+      ;;
     long-arp) echo 1000 >/proc/sys/net/ipv4/neigh/s0/mcast_solicit ;; # It outlasts any cut.
     join) nsenter -t "$storage" -n sh -c 'echo 0 >/proc/sys/net/ipv4/conf/t0/arp_ignore && ip link set t0 up' ;;
     end-sessions) # As a restart of the storage server does.

@@ -58,7 +58,7 @@ public final class AgentStatusWriter {
     public synchronized void post(boolean admitted, PlaneView management, PlaneView business) {
         AgentStatus.Builder status = AgentStatus.newBuilder()
                 .setWrittenNanos(LibC.bootNanos())
-                .setProcess(self)
+                .setProcess(self).addAllSending(ends.sending())
                 .setAdmitted(admitted)
                 .setManagement(management.state())
                 .setBusiness(business.state());

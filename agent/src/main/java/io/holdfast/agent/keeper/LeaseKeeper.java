@@ -1,5 +1,7 @@
 package io.holdfast.agent.keeper;
 
+import io.holdfast.agent.system.StorageSockets;
+import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.lease.GuardedTools;
 import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseAreas;
@@ -51,7 +53,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final StatusBoard board;
     private final WatchdogDevice watchdog;
     private final ProcessWatch watch = new ProcessWatch();
-    private final LivingRuns runs;
+    private final StorageSockets sockets = new StorageSockets();
+private final LivingRuns runs;
     private final KeptLeases leases;
     private final Parking parking;
     private final SiteFreeze sites;
@@ -80,9 +83,9 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                 ? board.agent().getWelcome()
                 : new WelcomeMemory(host.stateDirectory()).last();
         HostProcesses processes = new HostProcesses(host.hostId());
-        runs = new LivingRuns(board::agent, () -> welcome, processes, watch);
+        runs = new LivingRuns(board::agent, () -> welcome, processes, watch, sockets);
         leases = new KeptLeases(host, areas, this, this);
-        parking = new Parking(board.keeper().getFrozenList(), () -> welcome, this::changed, host.bootNanos());
+        parking = new Parking(board.keeper().getFrozenList(), () -> welcome, sockets, this::changed, host.bootNanos());
         sites = new SiteFreeze(board.keeper().getSiteFrozenList(), board::agent, this::changed, host.bootNanos());
         fence = new SelfFence(leases, runs, parking, sites, this::changed, host.bootNanos());
         FormerIdentity former = new FormerIdentity(processes, watchdog);
@@ -114,9 +117,10 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         daemon("former-trial", trial::disownFormer);
         daemon("agent", () -> {
             while (!stopping) {
-                followAgent();
-                runs.settle();
-                preventOrphans();
+                sockets.review();
+preventOrphans();
+followAgent();
+runs.settle();
                 trial.look();
                 LockSupport.parkNanos(FOLLOW_NANOS);
             }
@@ -174,10 +178,11 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
             runs.all().stream()
                     .filter(run -> !parking.holds(run)
                             && !run.getDatastoresList().stream().allMatch(leases::answers))
-                    .map(GuardedRun::getProcess)
-                    .filter(process -> process.getPid() != 0)
-                    .distinct()
-                    .forEach(process -> QemuProcesses.leaveNoOrphans(process.getPid(), process.getStartTicks()));
+                    .filter(run -> run.getProcess().getPid() != 0).forEach(run -> {
+ProcessId process = run.getProcess();
+sockets.follow(process, Drivers.ports(welcome, run.getDatastoresList()));
+QemuProcesses.leaveNoOrphans(process.getPid(), process.getStartTicks());
+});
         }
     }
 
@@ -212,7 +217,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                     .addAllSiteFrozen(sites.list())
                     .addAllKilled(fence.killed())
                     .addAllFrozen(parking.list())
-                    .addAllHarmless(runs.harmless())
+                    .addAllHarmless(runs.harmless()).addAllSending(sockets.sending())
                     .setWatchdog(Watchdog.newBuilder()
                             .setArmed(watchdog.armed())
                             .setPath(watchdog.path())

@@ -1,10 +1,11 @@
 package io.holdfast.agent.keeper;
 
+import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
-import io.holdfast.agent.system.Neighbours;
+import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcesses;
@@ -47,19 +48,21 @@ final class LivingRuns implements Runnable {
     private final Supplier<Welcome> welcome;
     private final HostProcesses processes;
     private final ProcessWatch watch;
-    private final QueuedWrites queued;
+    private final StorageSockets sockets;
+private final QueuedWrites queued;
     private final Semaphore wake = new Semaphore(0);
     private final Set<GuardedRun> exited = ConcurrentHashMap.newKeySet();
     private final Set<GuardedRun> found = new HashSet<>();
     private final Set<RunId> ended = new HashSet<>();
     private final DyingProcesses dying = new DyingProcesses();
 
-    LivingRuns(Supplier<AgentStatus> agent, Supplier<Welcome> welcome, HostProcesses processes, ProcessWatch watch) {
+    LivingRuns(Supplier<AgentStatus> agent, Supplier<Welcome> welcome, HostProcesses processes, ProcessWatch watch, StorageSockets sockets) {
         this.agent = agent;
         this.welcome = welcome;
         this.processes = processes;
         this.watch = watch;
-        queued = new QueuedWrites(welcome, Neighbours::dropWaitingPackets);
+        this.sockets = sockets;
+queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
     }
 
     /** A run is listed once as announced, and once more for its QEMU. */
@@ -69,8 +72,8 @@ final class LivingRuns implements Runnable {
         announced.forEach(run -> byProcess.put(run.getProcess(), run));
         List<GuardedRun> all = new ArrayList<>();
         found.forEach(run -> all.add(asAnnounced(run, byProcess.get(run.getProcess()))));
-        for (GuardedRun run : announced) {
-            if (!ended.contains(RunId.of(run))) {
+        Set<RunId> over = ended();
+for (GuardedRun run : announced) { if (!over.contains(RunId.of(run))) {
                 all.add(run);
             }
         }
@@ -89,18 +92,28 @@ final class LivingRuns implements Runnable {
                         .build();
     }
 
-    /** The announced runs that have ended. */
-    synchronized Set<RunId> ended() {
-        return Set.copyOf(ended);
+    /** The announced runs that have ended. Of one that the agent has killed, only the agent may have the sockets. */
+synchronized Set<RunId> ended() {
+AgentStatus status = agent.get();
+Set<RunId> over = new HashSet<>(ended);
+status.getRunsList().stream().filter(run -> status.getSendingList().contains(run.getProcess())).map(RunId::of).forEach(over::remove);
+return over;
     }
 
     /** Those of them whose firmware volumes no tool writes any more. */
     synchronized Set<RunId> endedWithWriters() {
         Set<String> written = all().stream().map(GuardedRun::getWritesFor).collect(Collectors.toSet());
-        return ended.stream().filter(run -> !written.contains(run.vmId())).collect(Collectors.toSet());
+        return ended().stream().filter(run -> !written.contains(run.vmId())).collect(Collectors.toSet());
     }
 
-    /** Kills the process of a run, if it has one. */
+    /** Before a kill, which takes the sockets along. */
+void disconnect(GuardedRun run) {
+if (run.getProcess().getPid() != 0) {
+sockets.resetIfPossible(run.getProcess(), Drivers.ports(welcome.get(), datastores(run)));
+}
+}
+
+/** Kills the process of a run, if it has one. */
     void kill(GuardedRun run) {
         if (run.getProcess().getPid() != 0) {
             dying.kill(run.getProcess(), Drivers.writesNoFile(welcome.get(), datastores(run)));

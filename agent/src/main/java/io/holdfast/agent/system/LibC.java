@@ -1,5 +1,8 @@
 package io.holdfast.agent.system;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -277,13 +280,18 @@ public final class LibC {
 
     /** An option of the level SOL_SOCKET whose value is an int. */
     static int socketOption(int socket, int option) throws NativeException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(CAPTURE);
-            MemorySegment value = arena.allocate(JAVA_INT);
-            MemorySegment size = arena.allocateFrom(JAVA_INT, Integer.BYTES);
+return socketOption(socket, option, Integer.BYTES).getInt(0);
+}
+
+/** The beginning of a longer one. */
+static ByteBuffer socketOption(int socket, int option, int bytes) throws NativeException {
+try (Arena arena = Arena.ofConfined()) {
+MemorySegment state = arena.allocate(CAPTURE);
+MemorySegment value = arena.allocate(bytes, Integer.BYTES);
+MemorySegment size = arena.allocateFrom(JAVA_INT, bytes);
             int result = (int) Sockets.GETSOCKOPT.invokeExact(state, socket, SOL_SOCKET, option, value, size);
             checked(result, state, "getsockopt");
-            return value.get(JAVA_INT, 0);
+return ByteBuffer.wrap(value.toArray(JAVA_BYTE)).order(ByteOrder.nativeOrder());
         } catch (NativeException e) {
             throw e;
         } catch (Throwable e) {

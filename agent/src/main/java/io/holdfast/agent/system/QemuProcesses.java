@@ -187,7 +187,7 @@ public final class QemuProcesses {
                 }
             }
         } catch (IOException | DirectoryIteratorException ending) {
-            // The process is ending by itself; what it left queued is waited for by OrphanedConnections.
+            // The process is ending by itself; what it left queued is waited for by StorageSockets.
         }
     }
 
@@ -208,7 +208,7 @@ public final class QemuProcesses {
                 LibC.close(copy);
             }
         } catch (LibC.NativeException closed) {
-            // Closed meanwhile, or a kernel without pidfd_getfd: OrphanedConnections waits for it then.
+            // Closed meanwhile, or a kernel without pidfd_getfd: StorageSockets waits for it then.
         }
     }
 }

@@ -1,13 +1,14 @@
 package io.holdfast.agent.vm;
 
+import java.util.function.Supplier;
 import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
-import io.holdfast.agent.system.Neighbours;
-import io.holdfast.agent.system.OrphanedConnections;
+import io.holdfast.agent.system.WaitingPackets;
+import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcesses;
@@ -49,6 +50,7 @@ public final class RunEnds {
     private final Runnable changed;
     private final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
     private final DyingProcesses dying = new DyingProcesses();
+private final StorageSockets sockets = new StorageSockets();
     /** The harmless processes whose runs have been ended. */
     private final Set<ProcessId> endedEarly = ConcurrentHashMap.newKeySet();
 
@@ -106,7 +108,9 @@ public final class RunEnds {
             // A disk may have moved since the caller looked.
             LocalRun now =
                     localRuns.change(localRun.vmId(), localRun.run(), r -> r).orElse(localRun);
-            // A grant could have the keeper thaw such a guest in the middle of the proof.
+            sockets.resetIfPossible(id(localRun), Drivers.ports(welcomes.last(), now.datastores()));
+if (sockets.holdPackets(id(localRun))) { changed.run(); }
+// A grant could have the keeper thaw such a guest in the middle of the proof.
             boolean staysFrozen = !keeper.siteFrozen(now.vmId(), now.run());
             dying.kill(id(localRun), staysFrozen && Drivers.writesNoFile(welcomes.last(), now.datastores()));
             endHarmless();
@@ -146,7 +150,10 @@ public final class RunEnds {
         return dying.harmless();
     }
 
-    /** How much longer libvirt may still know a domain whose run has ended. */
+    /** The processes that this agent has killed, and of which the kernel still holds a packet. */
+public List<ProcessId> sending() { sockets.review(); return sockets.sending(); }
+
+/** How much longer libvirt may still know a domain whose run has ended. */
     long lingeringMillis() {
         return endedEarly.isEmpty() ? 0 : DyingProcesses.freeingMillis();
     }
@@ -195,7 +202,12 @@ public final class RunEnds {
 
     private void awaitQueuedWrites(LocalRun localRun) throws InterruptedException {
         List<Integer> ports = Drivers.ports(welcomes.last(), localRun.datastores());
-        for (boolean said = false; queuedWrites(ports) instanceof String why; said = true) {
+        await(localRun, () -> queuedWrites(ports));
+await(localRun, () -> unsentPackets(id(localRun)));
+}
+
+private static void await(LocalRun localRun, Supplier<@Nullable String> obstacle) throws InterruptedException {
+for (boolean said = false; obstacle.get() instanceof String why; said = true) {
             if (!said) {
                 LOG.warn("VM {} run {}: waiting for {}", localRun.vmId(), localRun.run(), why);
             }
@@ -203,14 +215,18 @@ public final class RunEnds {
         }
     }
 
-    /** Null: the kernel's network holds none any more. */
-    private static @Nullable String queuedWrites(List<Integer> ports) {
+    private @Nullable String unsentPackets(ProcessId process) {
+return sockets.holdPackets(process) || keeper.board().keeper().getSendingList().contains(process) ? "packets that a network card has not sent" : null;
+}
+
+/** Null: the kernel's queues hold none any more. */
+    private static @Nullable String queuedWrites( List<Integer> ports) {
         try {
-            if (OrphanedConnections.holdData(ports)) {
+            if (StorageSockets.orphansHoldData(ports)) {
                 return "writes that the kernel still holds";
             }
-            Neighbours.dropWaitingPackets();
-            return null;
+            WaitingPackets.drop();
+return null;
         } catch (IOException e) {
             return "writes that the kernel may hold: " + e.getMessage();
         }

@@ -1,5 +1,6 @@
 package io.holdfast.agent.keeper;
 
+import io.holdfast.agent.system.StorageSockets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,7 +22,7 @@ class QueuedWritesTest {
     @Test
     void aFlushThatHangsHoldsNobodyUpAndProvesNothingForALaterRun() throws IOException {
         Semaphore kernel = new Semaphore(0);
-        QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, kernel::acquireUninterruptibly);
+        QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), kernel::acquireUninterruptibly);
         assertThat(writes.remain(run(1))).isTrue();
         assertThat(writes.remain(run(2))).isTrue();
 
@@ -37,9 +38,21 @@ class QueuedWritesTest {
 
     @Test
     void aFlushThatFailsIsNoProof() {
-        QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, () -> {
+        QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), () -> {
             throw new IOException("not permitted");
         });
         assertThatThrownBy(() -> await().until(() -> !writes.remain(run(1)))).hasMessageContaining("not permitted");
     }
+
+@Test
+void allRunsThatWaitShareTheNextFlush() throws IOException {
+Semaphore kernel = new Semaphore(0);
+QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), kernel::acquireUninterruptibly);
+for (int pid = 1; pid <= 100; pid++) { assertThat(writes.remain(run(pid))).isTrue(); }
+
+kernel.release(2);
+await().until(() -> !writes.remain(run(100)));
+
+for (int pid = 1; pid < 100; pid++) { assertThat(writes.remain(run(pid))).isFalse(); }
+}
 }
