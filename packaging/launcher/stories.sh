@@ -102,7 +102,7 @@ play_story() {
   if [ $# -gt 0 ]; then selectors=("$@"); else mapfile -t selectors < <(story_selectors "$name"); fi
   # Tests have no network.
   case ${selectors[*]} in *OpenTofu*) find_opentofu ;; esac
-  case ${selectors[*]} in *IntelWatchdog*)
+  case ${selectors[*]} in *IntelWatchdog* | *IpmiDriver*)
     sh "$HOLDFAST_HOME/lab/src/main/resources/io/holdfast/lab/guest/server-kernel.sh" "$TOOLS/lab/server-kernel"
     ;;
   esac

@@ -101,6 +101,7 @@ while read -r command; do
       ;;
     card) # The storage is reached through a bridge. As in a card, the host can't drop what waits there, but its sockets count it.
       ip netns add card
+      ip netns exec card sysctl -qe net.bridge.bridge-nf-call-iptables=0 # Else the socket's count ends at the bridge.
       ip link add c0 address 2:0:0:0:0:1 type veth peer name c1 netns card
       ip -n card link add c2 type veth peer name c3 address 2:0:0:0:0:2 netns "$storage"
       printf 'link %s\n' 'add ring up type bridge' 'set c1 master ring up' 'set c2 master ring up' | ip -n card -batch -

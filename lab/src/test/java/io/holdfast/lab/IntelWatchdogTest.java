@@ -14,7 +14,7 @@ class IntelWatchdogTest {
     private static final long LIMIT_MILLIS = 300_000;
 
     /** The cloud kernel of the other guests has no driver for Intel's watchdog. */
-    private static Path serverKernel(Programs programs) {
+    static Path serverKernel(Programs programs) {
         Path guest = Instance.prepareGuest(programs).resolveSibling("server-kernel");
         assertThat(guest)
                 .as("made by guest/server-kernel.sh, which ./holdfast test runs first")
@@ -42,7 +42,7 @@ class IntelWatchdogTest {
                 () -> attribute + " is not " + value + ": " + vm.run("cat /tmp/keeper.log /tmp/systemd.log || true"));
     }
 
-    private static void bootKeeper(SmallVm vm, Programs programs) {
+    static void bootKeeper(SmallVm vm, Programs programs) {
         vm.run("""
                 modprobe -a softdog lpc_ich iTCO_wdt
                 mkdir -p /var/lib/holdfast /tmp/units /run/tmp
@@ -50,12 +50,12 @@ class IntelWatchdogTest {
                   watchdog.identity=iTCO_wdt >/var/lib/holdfast/agent.properties
                 %s
                 sed -e '/^After=\\|^Wants=/d' -e 's,^.Unit.$,&\\nDefaultDependencies=no,' \
-                  -e 's,^ExecStart=.*,ExecStart=/bin/sh /tmp/keeper\\nStandardOutput=append:/tmp/keeper.log,' \
+                  -e 's,^ExecStart=.*,ExecStart=/bin/sh /tmp/start\\nStandardOutput=append:/tmp/keeper.log,' \
                   %s/packaging/distribution/holdfast-keeper.service >/tmp/units/holdfast-keeper.service
                 """.formatted(welcome(600_000), programs.home()));
         String keeper = Programs.quoted(programs.agent(Path.of("--keeper")));
         vm.run("echo " + Programs.quoted(List.of("exec " + keeper + " /var/lib/holdfast/agent.properties"))
-                + " >/tmp/keeper; container=lab SYSTEMD_UNIT_PATH=/tmp/units SYSTEMD_GENERATOR_PATH=/tmp/none"
+                + " >/tmp/start; container=lab SYSTEMD_UNIT_PATH=/tmp/units SYSTEMD_GENERATOR_PATH=/tmp/none"
                 + " setsid unshare --pid --mount --fork --mount-proc /lib/systemd/systemd"
                 + " --unit=holdfast-keeper.service >/tmp/systemd.log 2>&1 &");
     }
@@ -82,7 +82,7 @@ class IntelWatchdogTest {
             Waiting.pause(2000);
             assertThat(vm.run("cat /tmp/keeper.log")).contains("(iTCO_wdt): time-out 12000 ms");
 
-            vm.run("pgrep -x java >/tmp/pid; echo 'exit 1' >/tmp/keeper; kill -STOP $(cat /tmp/pid)");
+            vm.run("pgrep -x java >/tmp/pid; echo 'exit 1' >/tmp/start; kill -STOP $(cat /tmp/pid)");
             long hung = System.nanoTime();
             assertThatThrownBy(() -> vm.run("sleep 7; kill -KILL $(cat /tmp/pid); sleep 60"))
                     .isInstanceOf(LabException.class);

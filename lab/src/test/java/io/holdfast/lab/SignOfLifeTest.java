@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A real keeper writes to ipmi_sim, and ipmitool reads that over the management network. */
 @ExtendWith(SharedLab.class)
 class SignOfLifeTest {
-    private static final long LIMIT_MILLIS = 10_000;
+    private static final long LIMIT_MILLIS = 25_000;
 
     private final Lab lab = SharedLab.lab();
     private final LabHost host = lab.hosts().getLast();
@@ -22,22 +22,23 @@ class SignOfLifeTest {
                 .strip();
     }
 
-    private void awaitMoving() {
+    /** While the manager answers, it changes only every 10 s. */
+    private void awaitValues(int count) {
         Set<String> seen = new HashSet<>();
-        Waiting.until(() -> seen.add(timer()) && seen.size() == 4, 100, LIMIT_MILLIS, () -> "only " + seen);
+        Waiting.until(() -> seen.add(timer()) && seen.size() == count, 100, LIMIT_MILLIS, () -> "only " + seen);
     }
 
     @Test
     void itCanBeSwitchedOffNeedsNoCableAndStopsInAHang() {
-        awaitMoving();
+        awaitValues(2);
         host.signOfLife(false);
         Waiting.pause(600);
         assertThat(timer()).endsWith("84 00 00 00 00 00");
         host.signOfLife(true);
-        awaitMoving();
+        awaitValues(2);
 
         host.pull(Network.values());
-        awaitMoving();
+        awaitValues(8);
         host.hang();
         Waiting.pause(200);
         String last = timer();

@@ -229,6 +229,7 @@ public final class Manager implements AutoCloseable {
         PowerMonitor monitor =
                 new PowerMonitor(clusters, world.power(), runner::access, runner.signs(), sightings, live, workers);
         relay.to(monitor);
+        configurations.readSignsOf(world.power()::readsSign);
         DatabaseWatch database = new DatabaseWatch(
                 ledger, clusters, live, this::wallMillis, () -> world.end().accept(End.DATABASE_REFUSES));
         HostSessions sessions = new HostSessions(link, PROBE_LIMIT, world.clock());
@@ -381,6 +382,12 @@ public final class Manager implements AutoCloseable {
             monitor.round();
         });
         workers.every("sign-of-life", Duration.ofSeconds(1), monitor::seekSigns);
+        workers.every(
+                "sign-readers",
+                Duration.ofSeconds(30),
+                () -> clusters.states().stream()
+                        .filter(state -> configurations.signsChanged(state, link))
+                        .forEach(leading::tellAgents));
         performance.start(workers);
         readiness.start(workers);
         LOG.info(

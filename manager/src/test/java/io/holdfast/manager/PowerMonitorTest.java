@@ -3,18 +3,21 @@ package io.holdfast.manager;
 import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.PowerFacts;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
+import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.BmcTimer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +76,29 @@ class PowerMonitorTest {
 
             panel.set("127.0.0.1", PowerState.UNREACHABLE);
             await().atMost(Duration.ofSeconds(90)).until(() -> facts(manager).bmcFailed());
+        }
+    }
+
+    @Test
+    void aRedfishBmcShowsItsSignAndItsHostIsToldWhenIpmiIsGone() {
+        TestManager.Panel panel = new TestManager.Panel();
+        AtomicLong reads = new AtomicLong();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, (_, _) -> {}, 1, 0);
+            panel.set("127.0.0.1", PowerState.ON);
+            String redfish = BMC.replace("\"address\"", "\"kind\":\"redfish\",\"address\"");
+            JsonNode set = manager.send("PATCH", "/hosts/host1", redfish).body();
+            assertThat(set.toString()).contains("redfish");
+            panel.timer = () -> new PowerReading.Timer(BmcTimer.sign(reads.incrementAndGet() * 1_000_000_000L), 0, 0);
+            TwinHost host = agents.host(set.path("id").asText());
+
+            await().atMost(Duration.ofSeconds(90)).until(() -> facts(manager).signShown());
+            await().until(() -> host.welcome instanceof Welcome told && !told.getSignUnread());
+
+            panel.speaksIpmi = false;
+            await().atMost(Duration.ofSeconds(90))
+                    .until(() -> host.welcome instanceof Welcome told && told.getSignUnread());
         }
     }
 

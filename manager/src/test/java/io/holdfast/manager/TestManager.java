@@ -2,6 +2,7 @@ package io.holdfast.manager;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Qualification;
 import io.holdfast.manager.commit.Commits;
@@ -43,6 +44,7 @@ final class TestManager extends RestClient {
 
     /** A BMC panel: what each address answers. */
     static final class Panel implements PowerControl, PowerPanel {
+        volatile boolean speaksIpmi = true;
         volatile Runnable afterPowerOff = () -> {};
         volatile Supplier<PowerReading.@Nullable Timer> timer = () -> null;
         final Map<String, String> guids = new ConcurrentHashMap<>();
@@ -51,6 +53,16 @@ final class TestManager extends RestClient {
         @Override
         public Optional<String> systemGuid(BmcAccess bmc) {
             return Optional.ofNullable(guids.get(bmc.address()));
+        }
+
+        @Override
+        public Optional<PowerReading.Timer> timerBesideRedfish(BmcAccess bmc) {
+            return Optional.ofNullable(timer.get());
+        }
+
+        @Override
+        public boolean readsSign(Bmc bmc) {
+            return speaksIpmi;
         }
 
         @Override
@@ -67,7 +79,7 @@ final class TestManager extends RestClient {
                             ? "no answer"
                             : state == PowerState.WRONG_PASSWORD ? "the BMC refuses the password" : "",
                     1,
-                    state == PowerState.ON ? timer.get() : null);
+                    state == PowerState.ON && bmc.bmc().kind() == Bmc.Kind.IPMI ? timer.get() : null);
         }
 
         @Override

@@ -58,7 +58,8 @@ public final class AgentStatusWriter {
     public synchronized void post(boolean admitted, PlaneView management, PlaneView business) {
         AgentStatus.Builder status = AgentStatus.newBuilder()
                 .setWrittenNanos(LibC.bootNanos())
-                .setProcess(self).addAllSending(ends.sending())
+                .setProcess(self)
+                .addAllSending(ends.sending())
                 .setAdmitted(admitted)
                 .setManagement(management.state())
                 .setBusiness(business.state());
@@ -71,6 +72,8 @@ public final class AgentStatusWriter {
                     .setLeaseSlot(welcome.getLeaseSlot())
                     .setSlotKey(welcome.getSlotKey())
                     .setMailboxKey(welcome.getMailboxKey())
+                    .setSignUnread(welcome.getSignUnread())
+                    .setSignMayBeSlow(welcome.getSignMayBeSlow())
                     .addAllDatastores(welcome.getDatastoresList());
         }
         for (DatastoreLease lease : leases.all()) {

@@ -1,7 +1,5 @@
 package io.holdfast.agent.keeper;
 
-import io.holdfast.agent.system.StorageSockets;
-import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.lease.GuardedTools;
 import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.lease.LeaseAreas;
@@ -9,9 +7,11 @@ import io.holdfast.agent.state.LeaseMemory;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.StatusBoard;
 import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.system.WatchdogDevice;
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.EndCause;
@@ -54,7 +54,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final WatchdogDevice watchdog;
     private final ProcessWatch watch = new ProcessWatch();
     private final StorageSockets sockets = new StorageSockets();
-private final LivingRuns runs;
+    private final LivingRuns runs;
     private final KeptLeases leases;
     private final Parking parking;
     private final SiteFreeze sites;
@@ -96,7 +96,12 @@ private final LivingRuns runs;
                 host.bootNanos());
         trial = new WatchdogTrial(host, watchdog, feeder, () -> runs.all().isEmpty(), this::changed);
         // Either loop will do: to park hundreds of VMs may keep the first one busy for seconds.
-        sign = new SignOfLife(SignOfLife.at(bmcPath), () -> fence.passes() + feeder.passes(), host.bootNanos());
+        sign = new SignOfLife(
+                SignOfLife.at(bmcPath),
+                () -> welcome,
+                () -> board.agent().getAnsweredNanos(),
+                () -> fence.passes() + feeder.passes(),
+                host.bootNanos());
     }
 
     /** Returns when everything runs. */
@@ -118,9 +123,9 @@ private final LivingRuns runs;
         daemon("agent", () -> {
             while (!stopping) {
                 sockets.review();
-preventOrphans();
-followAgent();
-runs.settle();
+                preventOrphans();
+                followAgent();
+                runs.settle();
                 trial.look();
                 LockSupport.parkNanos(FOLLOW_NANOS);
             }
@@ -178,11 +183,12 @@ runs.settle();
             runs.all().stream()
                     .filter(run -> !parking.holds(run)
                             && !run.getDatastoresList().stream().allMatch(leases::answers))
-                    .filter(run -> run.getProcess().getPid() != 0).forEach(run -> {
-ProcessId process = run.getProcess();
-sockets.follow(process, Drivers.ports(welcome, run.getDatastoresList()));
-QemuProcesses.leaveNoOrphans(process.getPid(), process.getStartTicks());
-});
+                    .filter(run -> run.getProcess().getPid() != 0)
+                    .forEach(run -> {
+                        ProcessId process = run.getProcess();
+                        sockets.follow(process, Drivers.ports(welcome, run.getDatastoresList()));
+                        QemuProcesses.leaveNoOrphans(process.getPid(), process.getStartTicks());
+                    });
         }
     }
 
@@ -217,7 +223,8 @@ QemuProcesses.leaveNoOrphans(process.getPid(), process.getStartTicks());
                     .addAllSiteFrozen(sites.list())
                     .addAllKilled(fence.killed())
                     .addAllFrozen(parking.list())
-                    .addAllHarmless(runs.harmless()).addAllSending(sockets.sending())
+                    .addAllHarmless(runs.harmless())
+                    .addAllSending(sockets.sending())
                     .setWatchdog(Watchdog.newBuilder()
                             .setArmed(watchdog.armed())
                             .setPath(watchdog.path())

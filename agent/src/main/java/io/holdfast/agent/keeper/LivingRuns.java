@@ -1,14 +1,14 @@
 package io.holdfast.agent.keeper;
 
-import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
-import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.system.StorageSockets;
+import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -49,20 +49,25 @@ final class LivingRuns implements Runnable {
     private final HostProcesses processes;
     private final ProcessWatch watch;
     private final StorageSockets sockets;
-private final QueuedWrites queued;
+    private final QueuedWrites queued;
     private final Semaphore wake = new Semaphore(0);
     private final Set<GuardedRun> exited = ConcurrentHashMap.newKeySet();
     private final Set<GuardedRun> found = new HashSet<>();
     private final Set<RunId> ended = new HashSet<>();
     private final DyingProcesses dying = new DyingProcesses();
 
-    LivingRuns(Supplier<AgentStatus> agent, Supplier<Welcome> welcome, HostProcesses processes, ProcessWatch watch, StorageSockets sockets) {
+    LivingRuns(
+            Supplier<AgentStatus> agent,
+            Supplier<Welcome> welcome,
+            HostProcesses processes,
+            ProcessWatch watch,
+            StorageSockets sockets) {
         this.agent = agent;
         this.welcome = welcome;
         this.processes = processes;
         this.watch = watch;
         this.sockets = sockets;
-queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
+        queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
     }
 
     /** A run is listed once as announced, and once more for its QEMU. */
@@ -73,7 +78,8 @@ queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
         List<GuardedRun> all = new ArrayList<>();
         found.forEach(run -> all.add(asAnnounced(run, byProcess.get(run.getProcess()))));
         Set<RunId> over = ended();
-for (GuardedRun run : announced) { if (!over.contains(RunId.of(run))) {
+        for (GuardedRun run : announced) {
+            if (!over.contains(RunId.of(run))) {
                 all.add(run);
             }
         }
@@ -93,11 +99,14 @@ for (GuardedRun run : announced) { if (!over.contains(RunId.of(run))) {
     }
 
     /** The announced runs that have ended. Of one that the agent has killed, only the agent may have the sockets. */
-synchronized Set<RunId> ended() {
-AgentStatus status = agent.get();
-Set<RunId> over = new HashSet<>(ended);
-status.getRunsList().stream().filter(run -> status.getSendingList().contains(run.getProcess())).map(RunId::of).forEach(over::remove);
-return over;
+    synchronized Set<RunId> ended() {
+        AgentStatus status = agent.get();
+        Set<RunId> over = new HashSet<>(ended);
+        status.getRunsList().stream()
+                .filter(run -> status.getSendingList().contains(run.getProcess()))
+                .map(RunId::of)
+                .forEach(over::remove);
+        return over;
     }
 
     /** Those of them whose firmware volumes no tool writes any more. */
@@ -107,13 +116,13 @@ return over;
     }
 
     /** Before a kill, which takes the sockets along. */
-void disconnect(GuardedRun run) {
-if (run.getProcess().getPid() != 0) {
-sockets.resetIfPossible(run.getProcess(), Drivers.ports(welcome.get(), datastores(run)));
-}
-}
+    void disconnect(GuardedRun run) {
+        if (run.getProcess().getPid() != 0) {
+            sockets.resetIfPossible(run.getProcess(), Drivers.ports(welcome.get(), datastores(run)));
+        }
+    }
 
-/** Kills the process of a run, if it has one. */
+    /** Kills the process of a run, if it has one. */
     void kill(GuardedRun run) {
         if (run.getProcess().getPid() != 0) {
             dying.kill(run.getProcess(), Drivers.writesNoFile(welcome.get(), datastores(run)));

@@ -1,11 +1,11 @@
 package io.holdfast.agent.keeper;
 
-import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Freezer;
 import io.holdfast.agent.system.FrozenProcess;
-import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.system.StorageSockets;
+import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.protocol.agent.FrozenRun;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -38,16 +38,21 @@ final class Parking {
 
     private final Supplier<Welcome> welcome;
     private final StorageSockets sockets;
-private final QueuedWrites queued;
+    private final QueuedWrites queued;
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<ProcessId, Entry> entries = new ConcurrentHashMap<>();
 
     /** {@code post} publishes {@link #list}. {@code former} is the list of the keeper before. */
-    Parking(List<FrozenRun> former, Supplier<Welcome> welcome, StorageSockets sockets, Runnable post, LongSupplier bootNanos) {
+    Parking(
+            List<FrozenRun> former,
+            Supplier<Welcome> welcome,
+            StorageSockets sockets,
+            Runnable post,
+            LongSupplier bootNanos) {
         this.welcome = welcome;
         this.sockets = sockets;
-queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
+        queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
         this.post = post;
         this.bootNanos = bootNanos;
         former.forEach(each -> put(each.getRun(), each.getParked()));
@@ -139,8 +144,10 @@ queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
     private boolean quiet(Entry entry) throws IOException {
         FrozenProcess process = entry.process();
         boolean still = process.still();
-        sockets.reset(entry.run().getProcess(), Drivers.ports(welcome.get(), entry.run().getDatastoresList()));
-process.resetConnections();
+        sockets.reset(
+                entry.run().getProcess(),
+                Drivers.ports(welcome.get(), entry.run().getDatastoresList()));
+        process.resetConnections();
         boolean drained = FrozenProcess.drained(process.devices());
         if (!still && !onBlockDevice(entry.run()) && process.stuck()) {
             throw new IOException("a thread does not come back from the kernel");

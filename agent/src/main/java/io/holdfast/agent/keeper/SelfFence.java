@@ -169,9 +169,9 @@ final class SelfFence implements Runnable {
             }
         }
         post.run();
-// A process that is gone must not pass for ended before the agent has heard of its packets.
-doomed.forEach(runs::disconnect);
-post.run();
+        // A process that is gone must not pass for ended before the agent has heard of its packets.
+        doomed.forEach(runs::disconnect);
+        post.run();
         doomed.forEach(runs::kill);
         if (!news.isEmpty() || !runs.follows(doomed)) {
             runs.hurry();

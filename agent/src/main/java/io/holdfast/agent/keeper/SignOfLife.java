@@ -1,6 +1,7 @@
 package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.system.OwnBmc;
+import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.BmcTimer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * Leaves a changing value in the host's BMC, by which a manager tells a hung host from one without networks. It has a
  * thread of its own and shares no lock, so a BMC that hangs holds nothing else up.
  *
- * <p>A sign that stands still may get the host switched off. So one that can't be kept moving is taken back.
+ * <p>A sign that stands still is taken for a hang. So one that can't be kept moving is taken back. Some BMCs log each
+ * write, so it moves fast only while a manager may be watching it.
  */
 final class SignOfLife implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SignOfLife.class);
@@ -27,6 +30,11 @@ final class SignOfLife implements Runnable {
     private static final long SLOW_NANOS = 750_000_000;
     /** So long a BMC that is slow or forgetful gives no sign. */
     static final long REST_NANOS = 60_000_000_000L;
+
+    /** Two reports in a row have got no answer. */
+    private static final long MISSED_NANOS = 1_250_000_000;
+    /** A manager looks for a new sign so long. */
+    private static final long STAYS_FAST_NANOS = 5_000_000_000L;
 
     private static final Duration FAREWELL = Duration.ofMillis(300);
 
@@ -38,6 +46,8 @@ final class SignOfLife implements Runnable {
     }
 
     private final Source source;
+    private final Supplier<Welcome> welcome;
+    private final LongSupplier answeredNanos;
     private final LongSupplier passes;
     private final LongSupplier bootNanos;
     private volatile boolean stopping;
@@ -45,13 +55,26 @@ final class SignOfLife implements Runnable {
     private @Nullable OwnBmc bmc;
     private @Nullable BmcTimer written;
     private long seenPasses;
+    private long writtenNanos;
+    private long fastUntilNanos;
+    private boolean takenBack;
     private long restUntilNanos = Long.MIN_VALUE;
     private long slowNanos = Long.MIN_VALUE;
     private String told = "";
 
-    /** @param passes grows while the keeper's loops go round */
-    SignOfLife(Source source, LongSupplier passes, LongSupplier bootNanos) {
+    /**
+     * @param answeredNanos when the latest report was sent that the leader has answered
+     * @param passes grows while the keeper's loops go round
+     */
+    SignOfLife(
+            Source source,
+            Supplier<Welcome> welcome,
+            LongSupplier answeredNanos,
+            LongSupplier passes,
+            LongSupplier bootNanos) {
         this.source = source;
+        this.welcome = welcome;
+        this.answeredNanos = answeredNanos;
         this.passes = passes;
         this.bootNanos = bootNanos;
     }
@@ -102,6 +125,10 @@ final class SignOfLife implements Runnable {
                 close();
                 return RETRY_NANOS;
             }
+            if (!due()) {
+                closeDevice();
+                return PERIOD_NANOS;
+            }
             if (bmc == null) {
                 bmc = source.open();
             }
@@ -111,6 +138,25 @@ final class SignOfLife implements Runnable {
             tell("no sign of life: " + e.getMessage());
             return RETRY_NANOS;
         }
+    }
+
+    private boolean read() {
+        Welcome last = welcome.get();
+        return last.hasLease() && !last.getSignUnread();
+    }
+
+    private boolean due() {
+        if (!read()) {
+            if (takenBack) {
+                tell("no sign of life: no manager reads this BMC by IPMI");
+            }
+            return !takenBack;
+        }
+        long now = bootNanos.getAsLong();
+        if (written == null || !welcome.get().getSignMayBeSlow() || now - answeredNanos.getAsLong() > MISSED_NANOS) {
+            fastUntilNanos = now + STAYS_FAST_NANOS;
+        }
+        return stopping || now < fastUntilNanos || now - writtenNanos >= BmcTimer.SLOW_SIGN_NANOS;
     }
 
     /** False: no sign is given for now. */
@@ -132,7 +178,7 @@ final class SignOfLife implements Runnable {
         if (last != null && (!timer.showsSign() || timer.initialMillis() != last.initialMillis())) {
             rest("the BMC does not keep the value");
         }
-        boolean gives = !stopping && begun >= restUntilNanos;
+        boolean gives = !stopping && read() && begun >= restUntilNanos;
         long now = passes.getAsLong();
         // The answer may have taken seconds.
         if (own.kernelOwnsTimer()) {
@@ -142,6 +188,7 @@ final class SignOfLife implements Runnable {
             if (timer.showsSign()) {
                 ask(own, BmcTimer.SET, BmcTimer.noSign().setting());
             }
+            takenBack = true;
         } else if (now == seenPasses) {
             written = last;
         } else {
@@ -149,6 +196,8 @@ final class SignOfLife implements Runnable {
             BmcTimer sign = BmcTimer.sign(bootNanos.getAsLong());
             ask(own, BmcTimer.SET, sign.setting());
             written = sign;
+            writtenNanos = begun;
+            takenBack = false;
             tell("the sign of life is left in the BMC");
             noteSpeed(begun);
         }
@@ -187,10 +236,14 @@ final class SignOfLife implements Runnable {
     }
 
     private void close() {
+        closeDevice();
+        written = null;
+    }
+
+    private void closeDevice() {
         if (bmc != null) {
             bmc.close();
         }
         bmc = null;
-        written = null;
     }
 }

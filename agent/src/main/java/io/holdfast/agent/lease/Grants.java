@@ -25,6 +25,7 @@ public final class Grants {
     private final Map<String, TakenGrant> taken = new ConcurrentHashMap<>();
     private volatile LeaderClock clock = LeaderClock.UNKNOWN;
     private volatile boolean leaderWakes;
+    private volatile long answeredNanos;
 
     /** Goes on from what the former agent of this boot has posted. {@code wanted} goes by datastore. */
     public Grants(KeeperView keeper, Predicate<String> wanted, Runnable tellKeeper) {
@@ -46,6 +47,7 @@ public final class Grants {
         }
         clock = clock.granted(epoch, grant.getGiven().getNanos(), now);
         leaderWakes = true;
+        answeredNanos = sent;
         for (LeaseGeneration granted : grant.getLeasesList()) {
             String id = granted.getDatastoreId();
             LeaseStatus.Builder lease = keeper.lease(id);
@@ -74,7 +76,7 @@ public final class Grants {
 
     /** For the keeper. */
     public void addTo(AgentStatus.Builder status) {
-        status.putAllGrants(taken).setLeaderWakes(leaderWakes);
+        status.putAllGrants(taken).setLeaderWakes(leaderWakes).setAnsweredNanos(answeredNanos);
     }
 
     /** The start of a read by the leader's clock, at the earliest; empty when no grant is fresh. */

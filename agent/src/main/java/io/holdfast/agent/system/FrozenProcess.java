@@ -75,13 +75,21 @@ public record FrozenProcess(int pid, long startTicks) {
     /** The socket is asked itself. The kernel's table of connections can skip a line while others come and go. */
     private static void reset(int socket) throws IOException {
         try {
-            if (isConnection(socket)) { LibC.disconnect(socket); } } finally { LibC.close(socket); } }
+            if (isConnection(socket)) {
+                LibC.disconnect(socket);
+            }
+        } finally {
+            LibC.close(socket);
+        }
+    }
 
-/** A TCP socket that does not listen. */
-static boolean isConnection(int socket) throws IOException {
-int family = LibC.socketOption(socket, SO_DOMAIN);
-return (family == AF_INET || family == AF_INET6) && LibC.socketOption(socket, SO_TYPE) == SOCK_STREAM && LibC.socketOption(socket, SO_ACCEPTCONN) == 0;
-}
+    /** A TCP socket that does not listen. */
+    static boolean isConnection(int socket) throws IOException {
+        int family = LibC.socketOption(socket, SO_DOMAIN);
+        return (family == AF_INET || family == AF_INET6)
+                && LibC.socketOption(socket, SO_TYPE) == SOCK_STREAM
+                && LibC.socketOption(socket, SO_ACCEPTCONN) == 0;
+    }
 
     /**
      * The block devices that the process has open, as their folders in /sys.

@@ -1,9 +1,7 @@
 package io.holdfast.agent.system;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
 import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -17,6 +15,8 @@ import java.lang.foreign.StructLayout;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * The few calls of the C library that Java has no class for. A call that fails for a reason of the system is an
@@ -280,18 +280,18 @@ public final class LibC {
 
     /** An option of the level SOL_SOCKET whose value is an int. */
     static int socketOption(int socket, int option) throws NativeException {
-return socketOption(socket, option, Integer.BYTES).getInt(0);
-}
+        return socketOption(socket, option, Integer.BYTES).getInt(0);
+    }
 
-/** The beginning of a longer one. */
-static ByteBuffer socketOption(int socket, int option, int bytes) throws NativeException {
-try (Arena arena = Arena.ofConfined()) {
-MemorySegment state = arena.allocate(CAPTURE);
-MemorySegment value = arena.allocate(bytes, Integer.BYTES);
-MemorySegment size = arena.allocateFrom(JAVA_INT, bytes);
+    /** The beginning of a longer one. */
+    static ByteBuffer socketOption(int socket, int option, int bytes) throws NativeException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment state = arena.allocate(CAPTURE);
+            MemorySegment value = arena.allocate(bytes, Integer.BYTES);
+            MemorySegment size = arena.allocateFrom(JAVA_INT, bytes);
             int result = (int) Sockets.GETSOCKOPT.invokeExact(state, socket, SOL_SOCKET, option, value, size);
             checked(result, state, "getsockopt");
-return ByteBuffer.wrap(value.toArray(JAVA_BYTE)).order(ByteOrder.nativeOrder());
+            return ByteBuffer.wrap(value.toArray(JAVA_BYTE)).order(ByteOrder.nativeOrder());
         } catch (NativeException e) {
             throw e;
         } catch (Throwable e) {

@@ -1,17 +1,16 @@
 package io.holdfast.agent.vm;
 
-import java.util.function.Supplier;
 import io.holdfast.agent.lease.KeeperView;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.HostProcesses;
-import io.holdfast.agent.system.WaitingPackets;
-import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.system.StorageSockets;
+import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.ProcessId;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +50,7 @@ public final class RunEnds {
     private final Runnable changed;
     private final Map<String, Verdict> verdicts = new ConcurrentHashMap<>();
     private final DyingProcesses dying = new DyingProcesses();
-private final StorageSockets sockets = new StorageSockets();
+    private final StorageSockets sockets = new StorageSockets();
     /** The harmless processes whose runs have been ended. */
     private final Set<ProcessId> endedEarly = ConcurrentHashMap.newKeySet();
 
@@ -109,8 +109,10 @@ private final StorageSockets sockets = new StorageSockets();
             LocalRun now =
                     localRuns.change(localRun.vmId(), localRun.run(), r -> r).orElse(localRun);
             sockets.resetIfPossible(id(localRun), Drivers.ports(welcomes.last(), now.datastores()));
-if (sockets.holdPackets(id(localRun))) { changed.run(); }
-// A grant could have the keeper thaw such a guest in the middle of the proof.
+            if (sockets.holdPackets(id(localRun))) {
+                changed.run();
+            }
+            // A grant could have the keeper thaw such a guest in the middle of the proof.
             boolean staysFrozen = !keeper.siteFrozen(now.vmId(), now.run());
             dying.kill(id(localRun), staysFrozen && Drivers.writesNoFile(welcomes.last(), now.datastores()));
             endHarmless();
@@ -151,9 +153,12 @@ if (sockets.holdPackets(id(localRun))) { changed.run(); }
     }
 
     /** The processes that this agent has killed, and of which the kernel still holds a packet. */
-public List<ProcessId> sending() { sockets.review(); return sockets.sending(); }
+    public List<ProcessId> sending() {
+        sockets.review();
+        return sockets.sending();
+    }
 
-/** How much longer libvirt may still know a domain whose run has ended. */
+    /** How much longer libvirt may still know a domain whose run has ended. */
     long lingeringMillis() {
         return endedEarly.isEmpty() ? 0 : DyingProcesses.freeingMillis();
     }
@@ -203,11 +208,11 @@ public List<ProcessId> sending() { sockets.review(); return sockets.sending(); }
     private void awaitQueuedWrites(LocalRun localRun) throws InterruptedException {
         List<Integer> ports = Drivers.ports(welcomes.last(), localRun.datastores());
         await(localRun, () -> queuedWrites(ports));
-await(localRun, () -> unsentPackets(id(localRun)));
-}
+        await(localRun, () -> unsentPackets(id(localRun)));
+    }
 
-private static void await(LocalRun localRun, Supplier<@Nullable String> obstacle) throws InterruptedException {
-for (boolean said = false; obstacle.get() instanceof String why; said = true) {
+    private static void await(LocalRun localRun, Supplier<@Nullable String> obstacle) throws InterruptedException {
+        for (boolean said = false; obstacle.get() instanceof String why; said = true) {
             if (!said) {
                 LOG.warn("VM {} run {}: waiting for {}", localRun.vmId(), localRun.run(), why);
             }
@@ -216,17 +221,20 @@ for (boolean said = false; obstacle.get() instanceof String why; said = true) {
     }
 
     private @Nullable String unsentPackets(ProcessId process) {
-return sockets.holdPackets(process) || keeper.board().keeper().getSendingList().contains(process) ? "packets that a network card has not sent" : null;
-}
+        return sockets.holdPackets(process)
+                        || keeper.board().keeper().getSendingList().contains(process)
+                ? "packets that a network card has not sent"
+                : null;
+    }
 
-/** Null: the kernel's queues hold none any more. */
-    private static @Nullable String queuedWrites( List<Integer> ports) {
+    /** Null: the kernel's queues hold none any more. */
+    private static @Nullable String queuedWrites(List<Integer> ports) {
         try {
             if (StorageSockets.orphansHoldData(ports)) {
                 return "writes that the kernel still holds";
             }
             WaitingPackets.drop();
-return null;
+            return null;
         } catch (IOException e) {
             return "writes that the kernel may hold: " + e.getMessage();
         }

@@ -1,10 +1,10 @@
 package io.holdfast.agent.keeper;
 
-import io.holdfast.agent.system.StorageSockets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
@@ -22,7 +22,8 @@ class QueuedWritesTest {
     @Test
     void aFlushThatHangsHoldsNobodyUpAndProvesNothingForALaterRun() throws IOException {
         Semaphore kernel = new Semaphore(0);
-        QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), kernel::acquireUninterruptibly);
+        QueuedWrites writes =
+                new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), kernel::acquireUninterruptibly);
         assertThat(writes.remain(run(1))).isTrue();
         assertThat(writes.remain(run(2))).isTrue();
 
@@ -44,15 +45,20 @@ class QueuedWritesTest {
         assertThatThrownBy(() -> await().until(() -> !writes.remain(run(1)))).hasMessageContaining("not permitted");
     }
 
-@Test
-void allRunsThatWaitShareTheNextFlush() throws IOException {
-Semaphore kernel = new Semaphore(0);
-QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), kernel::acquireUninterruptibly);
-for (int pid = 1; pid <= 100; pid++) { assertThat(writes.remain(run(pid))).isTrue(); }
+    @Test
+    void allRunsThatWaitShareTheNextFlush() throws IOException {
+        Semaphore kernel = new Semaphore(0);
+        QueuedWrites writes =
+                new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), kernel::acquireUninterruptibly);
+        for (int pid = 1; pid <= 100; pid++) {
+            assertThat(writes.remain(run(pid))).isTrue();
+        }
 
-kernel.release(2);
-await().until(() -> !writes.remain(run(100)));
+        kernel.release(2);
+        await().until(() -> !writes.remain(run(100)));
 
-for (int pid = 1; pid < 100; pid++) { assertThat(writes.remain(run(pid))).isFalse(); }
-}
+        for (int pid = 1; pid < 100; pid++) {
+            assertThat(writes.remain(run(pid))).isFalse();
+        }
+    }
 }

@@ -3,6 +3,8 @@ package io.holdfast.agent.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.agent.system.OwnBmc;
+import io.holdfast.protocol.agent.LeaseProfile;
+import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.BmcTimer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,7 +62,12 @@ class SignOfLifeTest {
     private final Played bmc = new Played();
     private long nanos;
     private long passes;
-    private final SignOfLife sign = new SignOfLife(bmc, () -> passes, () -> nanos);
+    private long answersUntilNanos = Long.MAX_VALUE;
+    /** At first that of a manager which knows no slow sign. */
+    private final Welcome.Builder welcome = Welcome.newBuilder().setLease(LeaseProfile.getDefaultInstance());
+
+    private final SignOfLife sign =
+            new SignOfLife(bmc, welcome::build, () -> Math.min(nanos, answersUntilNanos), () -> passes, () -> nanos);
 
     private BmcTimer rounds(int count) {
         for (int round = 0; round < count; round++) {
@@ -156,5 +163,38 @@ class SignOfLifeTest {
         assertThat(thread.isAlive()).isTrue();
         answer.release(10);
         thread.join();
+    }
+
+    private int writesIn(int seconds) {
+        bmc.sets.clear();
+        rounds(4 * seconds);
+        return bmc.sets.size();
+    }
+
+    @Test
+    void itIsFastOnlyWhileItIsNewOrTheManagerIsMissed() {
+        welcome.setSignMayBeSlow(true);
+        assertThat(writesIn(5)).isEqualTo(20);
+        assertThat(writesIn(600)).isEqualTo(60);
+        answersUntilNanos = nanos;
+        assertThat(writesIn(2)).isEqualTo(2);
+        assertThat(writesIn(60)).isEqualTo(240);
+        answersUntilNanos = Long.MAX_VALUE;
+        writesIn(5);
+        assertThat(writesIn(60)).isEqualTo(6);
+        sign.stop();
+        sign.run();
+        assertThat(rounds(0).showsSign()).isFalse();
+    }
+
+    @Test
+    void oneThatNobodyReadsIsTakenBackAndNotWrittenAgain() {
+        rounds(1);
+        welcome.setSignUnread(true);
+        answersUntilNanos = nanos;
+        assertThat(writesIn(600)).isEqualTo(1);
+        assertThat(rounds(0).showsSign()).isFalse();
+        welcome.setSignUnread(false);
+        assertThat(rounds(1).showsSign()).isTrue();
     }
 }

@@ -1,14 +1,14 @@
 package io.holdfast.agent.system;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.net.ServerSocket;
-import java.net.InetAddress;
-import io.holdfast.protocol.agent.ProcessId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,49 +50,56 @@ class WaitingPacketsTest {
     }
 
     @Test
-void onlyTheStoragesSocketCountsUntilTheStalledQueueIsEmptied() throws Exception {
-FutureTask<String> link = new FutureTask<>(() -> {
-LibC.syscall("unshare", SystemCall.UNSHARE, OWN_NETWORK, 0, 0, 0);
-shell("ip link set lo up txqueuelen 77");
-try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-String script = "exec 3<>/dev/tcp/127.0.0.1/$0; echo; read; printf %500s >&3; echo; read";
-Process writer = new ProcessBuilder("bash", "-ec", script, "" + server.getLocalPort()).start();
-try { stallAndDrop(writer, server.getLocalPort()); } finally { writer.destroyForcibly(); }
-}
-return shell("ip link show lo");
-});
-Thread.ofPlatform().start(link);
-assertThat(link.get()).contains("LOWER_UP", "qdisc tbf", "qlen 77");
-}
+    void onlyTheStoragesSocketCountsUntilTheStalledQueueIsEmptied() throws Exception {
+        FutureTask<String> link = new FutureTask<>(() -> {
+            LibC.syscall("unshare", SystemCall.UNSHARE, OWN_NETWORK, 0, 0, 0);
+            shell("ip link set lo up txqueuelen 77");
+            try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                String script = "exec 3<>/dev/tcp/127.0.0.1/$0; echo; read; printf %500s >&3; echo; read";
+                Process writer = new ProcessBuilder("bash", "-ec", script, "" + server.getLocalPort()).start();
+                try {
+                    stallAndDrop(writer, server.getLocalPort());
+                } finally {
+                    writer.destroyForcibly();
+                }
+            }
+            return shell("ip link show lo");
+        });
+        Thread.ofPlatform().start(link);
+        assertThat(link.get()).contains("LOWER_UP", "qdisc tbf", "qlen 77");
+    }
 
-private static void stallAndDrop(Process writer, int port) throws Exception {
-int pid = (int) writer.pid();
-ProcessId id = ProcessId.newBuilder().setPid(pid).setStartTicks(QemuProcesses.startTicks(pid).orElseThrow()).build();
-assertThat(writer.getInputStream().read()).isPositive();
-shell("tc qdisc add dev lo root tbf rate 8bit burst 1600 limit 100000; printf %1000s >/dev/udp/127.0.0.1/9");
-writer.getOutputStream().write('\n');
-writer.getOutputStream().flush();
-assertThat(writer.getInputStream().read()).isPositive();
+    private static void stallAndDrop(Process writer, int port) throws Exception {
+        int pid = (int) writer.pid();
+        ProcessId id = ProcessId.newBuilder()
+                .setPid(pid)
+                .setStartTicks(QemuProcesses.startTicks(pid).orElseThrow())
+                .build();
+        assertThat(writer.getInputStream().read()).isPositive();
+        shell("tc qdisc add dev lo root tbf rate 8bit burst 1600 limit 100000; printf %1000s >/dev/udp/127.0.0.1/9");
+        writer.getOutputStream().write('\n');
+        writer.getOutputStream().flush();
+        assertThat(writer.getInputStream().read()).isPositive();
 
-StorageSockets otherPort = new StorageSockets();
-StorageSockets samePort = new StorageSockets();
-StorageSockets nextKeeper = new StorageSockets();
-otherPort.reset(id, List.of(port + 1));
-samePort.reset(id, List.of(port));
-otherPort.reset(id, List.of(port + 1));
-nextKeeper.reset(id, List.of(port));
-writer.destroyForcibly().waitFor();
-assertThat(otherPort.holdPackets(id)).isFalse();
-assertThat(samePort.holdPackets(id)).isTrue();
-assertThat(nextKeeper.holdPackets(id)).isTrue();
+        StorageSockets otherPort = new StorageSockets();
+        StorageSockets samePort = new StorageSockets();
+        StorageSockets nextKeeper = new StorageSockets();
+        otherPort.reset(id, List.of(port + 1));
+        samePort.reset(id, List.of(port));
+        otherPort.reset(id, List.of(port + 1));
+        nextKeeper.reset(id, List.of(port));
+        writer.destroyForcibly().waitFor();
+        assertThat(otherPort.holdPackets(id)).isFalse();
+        assertThat(samePort.holdPackets(id)).isTrue();
+        assertThat(nextKeeper.holdPackets(id)).isTrue();
 
-WaitingPackets.drop();
+        WaitingPackets.drop();
 
-assertThat(samePort.holdPackets(id)).isFalse();
-assertThat(nextKeeper.holdPackets(id)).isFalse();
-}
+        assertThat(samePort.holdPackets(id)).isFalse();
+        assertThat(nextKeeper.holdPackets(id)).isFalse();
+    }
 
-private static String shell(String script) throws IOException {
+    private static String shell(String script) throws IOException {
         Program.Ended ended = Program.of("bash", "-ec", script).mergeErrors().run();
         assertThat(ended.failed()).as(ended.said()).isFalse();
         return ended.said();

@@ -1,10 +1,10 @@
 #!/bin/sh
 # server-kernel.sh TARGET [MODULES]: makes a GUEST for small-vm.sh of Debian's kernel for servers, with Intel's watchdog
-# driver, which the cloud kernel lacks, with what a host on a SAN needs, and with MODULES. Does nothing when TARGET has them.
+# and IPMI, which the cloud kernel lacks, with what a host on a SAN needs, and with MODULES. Does nothing when TARGET has them.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 modules="virtio_pci virtio_console virtiofs overlay virtio_net virtio_blk ext4 bridge tun softdog lpc_ich iTCO_wdt
-  sd_mod iscsi_tcp crc32c_generic dm_multipath dm_round_robin dm_service_time scsi_dh_alua${2:+ $2}"
+  ipmi_si ipmi_devintf sd_mod iscsi_tcp crc32c_generic dm_multipath dm_round_robin dm_service_time scsi_dh_alua${2:+ $2}"
 [ "$(cat "$1/modules" 2>/dev/null)" != "$modules" ] || exit 0
 rm -rf "$1" "$1.new"
 mkdir -p "$1.new/made" "$1.new/few"

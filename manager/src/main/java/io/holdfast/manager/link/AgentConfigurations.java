@@ -5,6 +5,7 @@ import io.holdfast.core.Change;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.State;
 import io.holdfast.core.healing.Roster;
+import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,9 @@ public final class AgentConfigurations {
     private final Map<String, String> reachedAt = new ConcurrentHashMap<>();
     private final Map<ClusterId, Circle> circles = new ConcurrentHashMap<>();
     private volatile Supplier<Roster> roster = () -> Roster.EMPTY;
+    private volatile Predicate<Bmc> readsSign = _ -> true;
+    /** What each host was told last. */
+    private final Map<HostId, Boolean> signsUnread = new ConcurrentHashMap<>();
 
     /**
      * @param advertised as configured; may be empty
@@ -73,6 +78,24 @@ public final class AgentConfigurations {
     /** From now on agents are told the nodes and spares of this roster. */
     public void follow(Supplier<Roster> roster) {
         this.roster = roster;
+    }
+
+    /** From now on only hosts with such a BMC are to leave a sign of life there. */
+    public void readSignsOf(Predicate<Bmc> readable) {
+        readsSign = readable;
+    }
+
+    /** Whether a connected host was told something about its sign of life that holds no more. */
+    public boolean signsChanged(State state, AgentLink link) {
+        return state.leading()
+                && state.hosts().values().stream()
+                        .anyMatch(host -> link.reaches(host.id().value())
+                                && signsUnread.get(host.id()) instanceof Boolean told
+                                && told != signUnread(host));
+    }
+
+    private boolean signUnread(Host host) {
+        return !(host.bmc() instanceof Bmc bmc && readsSign.test(bmc));
     }
 
     /** The nodes after a replacement, with their ports; before the first one, those given. */
@@ -143,6 +166,8 @@ public final class AgentConfigurations {
                 .toBuilder();
         welcome.setWitnesses(circle.witnesses()).setWitnessesSuffice(true).setRemembersVms(true);
         welcome.setStartTimeoutMillis(state.cluster().settings().startTimeoutMillis());
+        welcome.setSignUnread(signUnread(host)).setSignMayBeSlow(true);
+        signsUnread.put(id, welcome.getSignUnread());
         DatastoreSecrets.open(welcome, box);
         if (state.leading()) {
             welcome.setMailboxKey(mailboxKey).setSlotKey(slotKeys.of(state, id));

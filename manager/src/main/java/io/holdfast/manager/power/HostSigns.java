@@ -20,17 +20,35 @@ public final class HostSigns {
     /** Above every value of a keeper. */
     private static final int FIRST_COUNT = 1 << 24;
 
+    private static final int KEEPER_BITS = 13;
+    /** A keeper whose manager answers has changed its sign within this. */
+    public static final long DUE_NANOS = BmcTimer.SLOW_SIGN_NANOS * 3 / 2;
+
     /**
      * @param changedNanos when the read was answered that changed the count
      * @param hungerMillis since the last feed, at the latest read
      */
     private record Feeds(int count, long changedNanos, int hungerMillis) {}
 
+    /**
+     * A keeper's value.
+     *
+     * @param repeats reads that showed it again, but did not show that it has stopped
+     * @param dueNanos a slow sign has changed again by then
+     */
+    private record Left(int value, int repeats, long dueNanos, boolean routine, boolean moved) {}
+
+    private final Map<HostId, Left> left = new HashMap<>();
     private final Map<HostId, Feeds> feeds = new HashMap<>();
 
     /** What {@link Event.PowerRead#sign} gets. */
     public int of(State state, HostId host, PowerReading reading) {
         return of(host, watchdog(state, host), reading.timer());
+    }
+
+    /** The same for a routine read, at which the keeper may be changing its sign slowly. */
+    public int ofRoutine(State state, HostId host, PowerReading reading) {
+        return of(host, watchdog(state, host), reading.timer(), true);
     }
 
     /** As the host last reported it to this manager. */
@@ -40,13 +58,17 @@ public final class HostSigns {
                 : Watchdog.NONE;
     }
 
-    synchronized int of(HostId host, Watchdog watchdog, PowerReading.@Nullable Timer read) {
+    int of(HostId host, Watchdog watchdog, PowerReading.@Nullable Timer read) {
+        return of(host, watchdog, read, false);
+    }
+
+    synchronized int of(HostId host, Watchdog watchdog, PowerReading.@Nullable Timer read, boolean routine) {
         if (read == null) {
             return Event.PowerRead.NO_SIGN;
         }
         BmcTimer timer = read.timer();
         if (timer.showsSign()) {
-            return timer.initialMillis() / 1000;
+            return ofKeeper(host, read, routine);
         }
         if (!isWatchdog(timer, watchdog)) {
             return Event.PowerRead.NO_SIGN;
@@ -60,6 +82,25 @@ public final class HostSigns {
                 : new Feeds(before.count(), before.changedNanos(), hunger);
         feeds.put(host, after);
         return after.count();
+    }
+
+    /**
+     * The core counts a standstill from the first read of a value. That must not be a routine read of a slow sign, so
+     * the read after it gets another value until the next change is overdue.
+     */
+    private int ofKeeper(HostId host, PowerReading.Timer read, boolean routine) {
+        int value = read.timer().initialMillis() / 1000;
+        Left before = left.get(host);
+        Left after;
+        if (before == null || before.value() != value) {
+            after = new Left(value, 0, read.answeredNanos() + DUE_NANOS, routine, before != null);
+        } else {
+            // A sign that was never seen to move must not become believed by this.
+            boolean slow = before.routine() && read.askedNanos() < before.dueNanos() && (before.moved() || !routine);
+            after = new Left(value, before.repeats() + (slow ? 1 : 0), before.dueNanos(), routine, before.moved());
+        }
+        left.put(host, after);
+        return value + (after.repeats() << KEEPER_BITS);
     }
 
     /**
@@ -77,5 +118,6 @@ public final class HostSigns {
     /** Forgets the hosts that are gone. */
     public synchronized void forget(Predicate<HostId> gone) {
         feeds.keySet().removeIf(gone);
+        left.keySet().removeIf(gone);
     }
 }

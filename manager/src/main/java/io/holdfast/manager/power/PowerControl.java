@@ -1,6 +1,7 @@
 package io.holdfast.manager.power;
 
 import io.holdfast.core.health.HardwareFault;
+import io.holdfast.core.inventory.Bmc;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,16 @@ public interface PowerControl {
      */
     default PowerReading survey(BmcAccess bmc) {
         return read(bmc);
+    }
+
+    /** Asks a Redfish BMC that has just said ON for its watchdog timer, by IPMI. Empty: it does not tell. */
+    default Optional<PowerReading.Timer> timerBesideRedfish(BmcAccess bmc) {
+        return Optional.empty();
+    }
+
+    /** False when it is known that no sign of life can be read there. It never blocks. */
+    default boolean readsSign(Bmc bmc) {
+        return bmc.kind() == Bmc.Kind.IPMI;
     }
 
     /** All that is wrong with the hardware. Empty: it could not be read whole. This may take minutes. */

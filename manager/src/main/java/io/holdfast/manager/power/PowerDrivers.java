@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +45,8 @@ public final class PowerDrivers implements PowerControl {
     private static final int LIMITS_FOR_HEALTH = 10;
 
     private final Map<Bmc, Lanes> lanes = new ConcurrentHashMap<>();
+    private final Map<Bmc, IpmiBesideRedfish> beside = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> ipmiPorts;
     private final IpmitoolPower ipmi;
     private final RedfishPower redfish = new RedfishPower();
     private final Outlets outlets;
@@ -59,6 +62,14 @@ public final class PowerDrivers implements PowerControl {
     }
 
     PowerDrivers(String ipmitool, Path fenceAgents, LongSupplier nanos, Executor threads) {
+        // Another port may be forwarded. Then IPMI at that address could be another machine's.
+        this(ipmitool, fenceAgents, Map.of(BmcAccess.REDFISH_PORT, BmcAccess.DEFAULT_PORT), nanos, threads);
+    }
+
+    /** @param ipmiPorts by the port of Redfish at the same BMC */
+    PowerDrivers(
+            String ipmitool, Path fenceAgents, Map<Integer, Integer> ipmiPorts, LongSupplier nanos, Executor threads) {
+        this.ipmiPorts = ipmiPorts;
         this.ipmi = new IpmitoolPower(ipmitool);
         this.outlets = new Outlets(fenceAgents, threads);
         this.nanos = nanos;
@@ -134,10 +145,40 @@ public final class PowerDrivers implements PowerControl {
             return budget.timeIsUp();
         }
         try {
-            return wanted.getAsBoolean() ? its.noted(controller(access).read(access, budget)) : budget.timeIsUp();
+            if (!wanted.getAsBoolean()) {
+                return budget.timeIsUp();
+            }
+            PowerReading reading = its.noted(controller(access).read(access, budget));
+            return reading.state() == PowerState.ON && mayHaveIpmiToo(access.bmc())
+                    ? reading.withTimer(beside(access).withoutWaiting())
+                    : reading;
         } finally {
             its.reads.release();
         }
+    }
+
+    @Override
+    public Optional<PowerReading.Timer> timerBesideRedfish(BmcAccess access) {
+        return mayHaveIpmiToo(access.bmc()) && !lanes(access).failing
+                ? beside(access).ask().join()
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean readsSign(Bmc bmc) {
+        return bmc.kind() == Bmc.Kind.IPMI
+                || (mayHaveIpmiToo(bmc) && !(beside.get(bmc) instanceof IpmiBesideRedfish its && its.failing()));
+    }
+
+    private boolean mayHaveIpmiToo(Bmc bmc) {
+        return bmc.kind() == Bmc.Kind.REDFISH && ipmiPorts.containsKey(bmc.port());
+    }
+
+    private IpmiBesideRedfish beside(BmcAccess access) {
+        return beside.computeIfAbsent(access.bmc(), bmc -> {
+            BmcAccess other = access.as(Bmc.Kind.IPMI, Objects.requireNonNull(ipmiPorts.get(bmc.port())), "");
+            return new IpmiBesideRedfish(() -> ipmi.read(other, budget(other)), other.toString(), nanos, threads);
+        });
     }
 
     private PowerReading readOutlets(BmcAccess access, Lanes its, Budget budget) {
@@ -301,6 +342,7 @@ public final class PowerDrivers implements PowerControl {
         Probed probed = new BmcProbe(ipmi, redfish, outlets, nanos).of(wish);
         if (probed.verdict() == Probed.Verdict.TAKEN && hasBmc(probed.access())) {
             lanes(probed.access()).noted(probed.reading());
+            beside.remove(probed.access().bmc());
         }
         return probed;
     }

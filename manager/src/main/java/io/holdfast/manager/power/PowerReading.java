@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param state what it said; only OFF can become a proof (safety argument, section 3)
  * @param detail for everything but ON and OFF: the reason, in one line; else empty, but see {@link PowerControl#survey}
  * @param millis how long the question took
- * @param timer of an IPMI BMC that says ON; null: it was not told
+ * @param timer of a BMC that says ON; null: it was not told
  */
 public record PowerReading(
         PowerState state,
@@ -30,6 +30,10 @@ public record PowerReading(
     /** The detail may be any device's own words. */
     public PowerReading {
         detail = detail.substring(0, Math.min(detail.length(), LONGEST_DETAIL)).replaceAll("\\p{Cntrl}+", " ");
+    }
+
+    public PowerReading withTimer(@Nullable Timer told) {
+        return new PowerReading(state, detail, millis, told);
     }
 
     /** Whether it says on or off. */

@@ -31,8 +31,8 @@ enum QualifyText {
             "It stands still while the host works, so failovers wait for the patience. See on the host: journalctl -u holdfast-keeper",
             "主机正常工作时存活信号却停止不变，因此故障切换要等满容忍时间。请在该主机上查看：journalctl -u holdfast-keeper"),
     SIGN_NEEDS_IPMI(
-            "Only IPMI carries one, so failovers wait for the patience. Set the BMC with --bmc-kind ipmi to get it.",
-            "只有 IPMI 能传递存活信号，因此故障切换要等满容忍时间。如需使用，请用 --bmc-kind ipmi 设置 BMC。"),
+            "Only IPMI carries one, so failovers wait for the patience. Allow IPMI over LAN for the BMC's user, and set the BMC again. Beside Redfish, it needs the ports 443 and 623.",
+            "只有 IPMI 能传递存活信号，因此故障切换要等满容忍时间。请为 BMC 用户启用 IPMI over LAN，然后重新设置 BMC。与 Redfish 并用时，端口须为 443 和 623。"),
     SIGN_UNTOLD(
             "The BMC does not tell its watchdog timer, so failovers wait for the patience.",
             "BMC 未报告其看门狗计时器，因此故障切换要等满容忍时间。"),

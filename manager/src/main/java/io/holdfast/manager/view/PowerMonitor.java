@@ -150,8 +150,8 @@ public final class PowerMonitor {
     }
 
     /**
-     * Asks the IPMI BMCs whose sign of life the core has not seen moving since the host booted or the BMC was set. It
-     * is called each second, and returns at once.
+     * Asks the BMCs whose sign of life the core has not seen moving since the host booted or the BMC was set. It is
+     * called each second, and returns at once.
      */
     public void seekSigns() {
         if (clusters.busy()) {
@@ -182,7 +182,7 @@ public final class PowerMonitor {
 
     /** Null: none is needed, or none would help. */
     private @Nullable Sought nextRead(State state, Host host) {
-        if (!(host.bmc() instanceof Bmc bmc && bmc.kind() == Bmc.Kind.IPMI)
+        if (!(host.bmc() instanceof Bmc bmc && power.readsSign(bmc))
                 || !(state.facts().get(host.id()) instanceof HostFacts facts)
                 || facts.power().signShown()
                 || !(state.health().get(host.id()) instanceof HostHealth health && health.reporting())) {
@@ -195,8 +195,9 @@ public final class PowerMonitor {
                 : 0;
         PowerReading last = sightings.power(host.id());
         // Wrong passwords in a row would lock the BMC's user out.
-        boolean hopeless =
-                last != null && (last.state() == PowerState.WRONG_PASSWORD || (reads > 0 && last.timer() == null));
+        boolean hopeless = last != null
+                && (last.state() == PowerState.WRONG_PASSWORD
+                        || (reads > 0 && (bmc.kind() == Bmc.Kind.IPMI ? last.timer() == null : !last.known())));
         return hopeless || reads >= SIGN_READS ? null : new Sought(bmc, facts.bootId(), reads + 1);
     }
 
@@ -245,7 +246,12 @@ public final class PowerMonitor {
             lame.remove(host);
         }
         seen(host, reading);
-        tellCore(host, reading);
+        if (bmc.kind() != Bmc.Kind.REDFISH || reading.state() != PowerState.ON) {
+            tellCore(host, reading);
+        } else {
+            // A silent IPMI must not take the place of another host's reading.
+            workers.once("sign-reading", () -> tellCoreWithSign(host, bmc, reading));
+        }
         if (reading.state() == PowerState.WRONG_PASSWORD) {
             readAgain.put(host, workers.nanos() + REFUSED_NANOS);
         } else if (!bmc.outlets().isEmpty()) {
@@ -255,6 +261,15 @@ public final class PowerMonitor {
             identify(host, bmc);
         }
         examineIfDue(host, bmc);
+    }
+
+    private void tellCoreWithSign(HostId host, Bmc bmc, PowerReading reading) {
+        PowerReading.Timer timer = power.timerBesideRedfish(access.apply(bmc)).orElse(null);
+        if (bmc.equals(bmcOf(host))
+                && sightings.power(host) instanceof PowerReading last
+                && last.state() == PowerState.ON) {
+            tellCore(host, reading.withTimer(timer));
+        }
     }
 
     /** The fans of a server that is off stand still. */
@@ -294,7 +309,7 @@ public final class PowerMonitor {
         Long heardBefore = off ? heardAtOff.put(id, heard) : heardAtOff.remove(id);
         if (!off || (heardBefore != null && heardBefore != heard)) {
             clusters.of(id).ifPresent(loop -> {
-                int sign = signs.of(loop.state(), id, reading);
+                int sign = signs.ofRoutine(loop.state(), id, reading);
                 loop.learn(now -> new Event.PowerRead(
                         now, id, OperationId.NOBODY, reading.state(), reading.detail(), sign, reading.millis()));
             });

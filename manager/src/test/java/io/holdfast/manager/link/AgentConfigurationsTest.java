@@ -122,4 +122,11 @@ class AgentConfigurationsTest {
         assertThat(welcome(placedHere, leading).getArbiter().getKeys()).isEqualTo("secret");
         assertThat(welcome(of(true, BOTH), leading).getArbiter().getKeys()).isEmpty();
     }
+
+    @Test
+    void aHostWithoutABmcIsToLeaveNoSignOfLife() {
+        Welcome told = welcome(of(true, BOTH), leading);
+        assertThat(told.getSignUnread()).isTrue();
+        assertThat(told.getSignMayBeSlow()).isTrue();
+    }
 }

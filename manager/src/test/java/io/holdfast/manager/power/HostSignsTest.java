@@ -120,4 +120,22 @@ class HostSignsTest {
                         read(IPMI_WATCHDOG, BmcTimer.noSign(), 0)))
                 .containsOnly(NO_SIGN);
     }
+
+    private int left(int value, long seconds, boolean routine) {
+        long nanos = seconds * 1_000_000_000;
+        return signs.of(
+                HOST,
+                Watchdog.NONE,
+                new PowerReading.Timer(BmcTimer.sign(value * 1_000_000_000L), nanos, nanos),
+                routine);
+    }
+
+    @Test
+    void aSlowSignStandsStillOnlyWhenItIsOverdueOrItsHostIsSilent() {
+        assertThat(left(1, 0, true)).as("never seen to move").isEqualTo(left(1, 2, true));
+        assertThat(List.of(left(2, 30, true), left(2, 32, true), left(2, 34, false)))
+                .doesNotHaveDuplicates()
+                .endsWith(left(2, 36, false));
+        assertThat(left(3, 60, true)).isEqualTo(left(3, 90, true));
+    }
 }

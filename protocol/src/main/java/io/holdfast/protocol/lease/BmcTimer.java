@@ -15,6 +15,8 @@ public record BmcTimer(int use, boolean running, boolean acts, int initialMillis
     public static final int SET = 0x24;
     /** Get Watchdog Timer. */
     public static final int GET = 0x25;
+    /** So seldom a keeper changes its sign while its manager answers. Some BMCs log each write. */
+    public static final long SLOW_SIGN_NANOS = 10_000_000_000L;
 
     private static final int SMS_OS = 4;
     private static final int DO_NOT_LOG = 0x80;
