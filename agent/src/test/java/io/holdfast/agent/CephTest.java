@@ -461,9 +461,17 @@ class CephTest {
                 .orElseThrow();
         two.done(member(two, "first", 4, "shared"));
         assertThat(ceph("ceph osd blocklist ls")).contains(former).doesNotContain(partner);
+        CephRequest.Builder ended = CephRequest.newBuilder();
+        ended.getEndedMemberBuilder().setVmId("first").setRun(2).addImages("shared");
+        long listed = ceph("ceph osd blocklist ls").lines().count();
+        one.done(request(ended));
+        assertThat(ceph("ceph osd blocklist ls").lines().count()).isEqualTo(listed);
 
         two.done(Command.newBuilder()
                 .setStopVm(StopVm.newBuilder().setVmId("first").setRun(4).setForce(true)));
+        ended.getEndedMemberBuilder().setRun(4);
+        one.done(request(ended));
+        assertThat(ceph("ceph osd blocklist ls").lines().count()).isEqualTo(listed + 1);
         String before = ceph("rbd export vms/shared - | cksum");
         await("the partner writes on")
                 .atMost(SOON)

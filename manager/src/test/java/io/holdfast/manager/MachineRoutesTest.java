@@ -120,7 +120,7 @@ class MachineRoutesTest {
         State state = manager.manager.clusters().of(id).orElseThrow().state();
         StepDraft draft = new StepDraft(state, new Now(1, 1));
         draft.put(Objects.requireNonNull(state.facts().get(id))
-                .withPower(PowerFacts.NONE.withBmc(false, true).fenced(86_400_000)));
+                .withPower(new PowerFacts(false, true, true, 0, 0, false).fenced(86_400_000)));
         JsonNode host = new InventoryView(new Sightings(() -> 1))
                 .host(draft.done().state(), Objects.requireNonNull(state.hosts().get(id)));
         assertThat(promised("Host", host).at("/power/signOfLife").asBoolean()).isTrue();

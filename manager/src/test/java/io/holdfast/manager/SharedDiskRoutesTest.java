@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.protocol.agent.CephStatus;
+import io.holdfast.protocol.agent.Outcome;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** Shared disks over REST, down to the database. */
@@ -113,5 +117,49 @@ class SharedDiskRoutesTest extends InventoryRig {
         post("reject-shared-copy", "/volumes", "{'datastore': 'shared', 'name': 'gold', 'templateOf': 'db1'}");
         assertThat(root.get("/vms/db1/ova/content").code()).isEqualTo("reject-shared-copy");
         assertThat(each(root, "/volumes", "name")).isEqualTo(volumes);
+    }
+
+    @Test
+    void aPartnerHearsOfAnEndOnlyWhenCephRefusesTheMember() {
+        agents.ceph = CephStatus.newBuilder()
+                .setFsid("11111111-2222-3333-4444-555555555555")
+                .setReplicas(3)
+                .setMinReplicas(2)
+                .setFailureDomain("host")
+                .build();
+        AtomicReference<Outcome> outcome = new AtomicReference<>(Outcome.FAILED);
+        for (String host : List.of("host1", "host2")) {
+            cluster.host(host).ceph = (asked, result) -> {
+                if (asked.hasEndedMember()) {
+                    result.setOutcome(outcome.get());
+                }
+            };
+        }
+        done(
+                root,
+                "POST",
+                "/datastores",
+                "{'name': 'fast', 'ceph': {'monitors': ['10.0.2.1'], 'pool': 'vms', 'username': 'holdfast',"
+                        + " 'key': 'AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ=='}}");
+        agents.advance(Duration.ofSeconds(5));
+        done(
+                root,
+                "POST",
+                "/volumes",
+                volume("data", "'sharing': 'multi-writer'").replace("shared", "fast"));
+        done(root, "POST", "/vms", vm("'name': 'db1'"));
+        done(root, "POST", "/vms/db1/disks", DATA.replace("shared", "fast"));
+        done(root, "POST", "/vms/db1/actions/start", "{}");
+        agents.advance(Duration.ofSeconds(5));
+
+        JsonNode fence = done(root, "POST", "/vms/db1/actions/fence", "{'waitMillis': 2000}");
+        assertThat(fence.path("held").asBoolean()).as("%s", fence).isTrue();
+        assertThat(fence.path("ended").asBoolean()).isFalse();
+        outcome.set(Outcome.DONE);
+        assertThat(root.get("/vms/db1/fence?waitMillis=25000")
+                        .body()
+                        .path("ended")
+                        .asBoolean())
+                .isTrue();
     }
 }

@@ -243,7 +243,7 @@ public interface StorageDriver {
      *
      * @param lives whether that QEMU is still there
      */
-    default void joined(Disk disk, String vmId, BooleanSupplier lives) throws IOException {}
+    default void joined(Disk disk, String vmId, long run, BooleanSupplier lives) throws IOException {}
 
     /** Gives a disk the room for its size, and for so many more snapshots. */
     default void makeRoom(Disk disk, int moreSnapshots) throws IOException {}

@@ -274,6 +274,7 @@ public final class VmCommands {
         parts.drivers()
                 .joined(
                         localRun.vmId(),
+                        localRun.run(),
                         command.getStartVm().getDisksList(),
                         parts.environment().get().datastores(),
                         () -> parts.localRuns()

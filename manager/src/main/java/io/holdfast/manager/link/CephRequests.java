@@ -12,6 +12,7 @@ import io.holdfast.protocol.agent.CephMember;
 import io.holdfast.protocol.agent.CephRequest;
 import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.EndedMember;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +50,15 @@ public record CephRequests(HostCalls calls) {
                 state.hosts().get(host),
                 datastore,
                 CephRequest.newBuilder().setLetIn(true));
+    }
+
+    /** Done when the whole pool refuses the clients of these runs. */
+    public HostCalls.Work evict(State state, Datastore datastore, EndedMember ended) {
+        return ask(
+                state,
+                leaseHolder(state, datastore),
+                datastore,
+                CephRequest.newBuilder().setEndedMember(ended));
     }
 
     /** Done when Ceph counts no longer on the dead host. */

@@ -48,7 +48,9 @@ public final class HostSigns {
 
     /** The same for a routine read, at which the keeper may be changing its sign slowly. */
     public int ofRoutine(State state, HostId host, PowerReading reading) {
-        return of(host, watchdog(state, host), reading.timer(), true);
+        // A made-up change during a silence would count as life.
+        boolean reports = state.health().get(host) instanceof HostHealth health && health.reporting();
+        return of(host, watchdog(state, host), reading.timer(), reports);
     }
 
     /** As the host last reported it to this manager. */

@@ -36,9 +36,12 @@ import java.util.List;
 import java.util.Objects;
 
 /** Tells programs that a guest has ended, and takes their orders. Each answer comes from a committed state. */
-record FenceRoutes(Directory directory, Writes writes, LeadershipView leadership) {
+record FenceRoutes(Directory directory, Writes writes, LeadershipView leadership, EndedMembers members) {
     /** The web server closes a connection that is idle for 30 s. */
     private static final long LONGEST_WAIT_MILLIS = 25_000;
+
+    /** Even a request that does not wait gives Ceph this long to refuse a member that has ended. */
+    private static final Duration EVICTION = Duration.ofSeconds(3);
 
     List<Route> routes() {
         return List.of(
@@ -119,7 +122,10 @@ record FenceRoutes(Directory directory, Writes writes, LeadershipView leadership
     }
 
     private Api.Fence await(ClusterLoop loop, VmId vm, long run, Duration limit) throws InterruptedException {
-        State state = loop.await(each -> !each.leading() || GuestFences.hasEnded(each, vm, run), limit);
+        State state = loop.await(each -> !each.leading() || ended(each, vm, run), limit);
+        if (GuestFences.hasEnded(state, vm, run)) {
+            state = loop.await(each -> !each.leading() || ended(each, vm, run), EVICTION);
+        }
         // Another leader may have released the VM and started it.
         if (!state.leading() || !leadership.mayAct(state.epoch())) {
             throw Gate.notLeader(leadership);
@@ -127,10 +133,14 @@ record FenceRoutes(Directory directory, Writes writes, LeadershipView leadership
         return view(state, vm, run);
     }
 
-    private static Api.Fence view(State state, VmId vm, long run) {
+    private boolean ended(State state, VmId vm, long run) {
+        return GuestFences.hasEnded(state, vm, run) && members.evicted(state, vm, run);
+    }
+
+    private Api.Fence view(State state, VmId vm, long run) {
         GuestFence fence = state.stored().fence(vm);
         long guest = GuestFences.guestRun(state, vm);
-        boolean ended = GuestFences.hasEnded(state, vm, run);
+        boolean ended = ended(state, vm, run);
         Api.Fence view = new Api.Fence()
                 .vm(References.vm(state, vm))
                 .run(run)

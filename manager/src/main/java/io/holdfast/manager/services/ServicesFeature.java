@@ -1,6 +1,7 @@
 package io.holdfast.manager.services;
 
 import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.readiness.ReadinessDesk;
 
 /** Services, and proofs for guests. */
@@ -10,6 +11,7 @@ public final class ServicesFeature {
     public static void add(Frame frame, ReadinessDesk readiness) {
         new Prober(frame.clusters(), frame.calls(), frame.workers()).start();
         frame.serve(new ServiceRoutes(frame.directory(), frame.writes(), readiness).routes());
-        frame.serve(new FenceRoutes(frame.directory(), frame.writes(), frame.leadership()).routes());
+        EndedMembers members = new EndedMembers(new CephRequests(frame.calls()), frame.workers());
+        frame.serve(new FenceRoutes(frame.directory(), frame.writes(), frame.leadership(), members).routes());
     }
 }

@@ -62,6 +62,7 @@ public final class CephCommands implements Runnable {
                 case LOCK_OUT_HOST_ID ->
                     done.setMessage("Ceph blocklist "
                             + String.join(", ", Blocklist.lockOut(rados, asked.getLockOutHostId(), hosts)));
+                case ENDED_MEMBER -> MemberClients.evictEnded(rados, asked.getEndedMember());
                 case LET_IN -> letIn(rados, pool);
                 default -> throw new IOException("this agent doesn't know the request; upgrade it");
             }

@@ -165,10 +165,10 @@ public record CephDriver(Datastore datastore) implements StorageDriver {
     }
 
     @Override
-    public void joined(Disk disk, String vmId, BooleanSupplier lives) throws IOException {
+    public void joined(Disk disk, String vmId, long run, BooleanSupplier lives) throws IOException {
         try (Rados rados = Rados.connect(datastore.getCeph());
                 RbdImage image = new RbdImage(rados, disk.getVolume())) {
-            new MemberClients(rados, image).note(vmId, lives);
+            new MemberClients(rados, image).note(vmId, run, lives);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.agent.storage.ceph;
 
 import io.holdfast.agent.system.Foreign;
+import io.holdfast.protocol.agent.EndedMember;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -20,6 +21,24 @@ record MemberClients(Rados rados, RbdImage image) {
     /** Before the VM's id. The value is address:port/nonce; another form of it gets another version here. */
     private static final String ATTRIBUTE = "holdfast.client.v1.";
 
+    /** The same with the run's number and a blank before the value. */
+    private static final String WITH_RUN = "holdfast.run.v1.";
+
+    /** Returns when no write of these runs can land any more. It may come late, so it spares a later run. */
+    static void evictEnded(Rados rados, EndedMember ended) throws IOException {
+        for (String name : ended.getImagesList()) {
+            try (RbdImage image = new RbdImage(rados, name)) {
+                if (new MemberClients(rados, image).noted().get(WITH_RUN + ended.getVmId()) instanceof String note) {
+                    String[] runAndClient = note.split(" ", 2);
+                    if (Long.parseLong(runAndClient[0]) <= ended.getRun()) {
+                        Blocklist.evict(rados, runAndClient[1]);
+                    }
+                }
+            }
+        }
+        MapBarrier.pass(rados);
+    }
+
     /** See {@link RbdImage#evictClients}. A nonce is random, so no partner has inherited the address. */
     void evictFormer(String vmId) throws IOException {
         if (noted().get(ATTRIBUTE + vmId) instanceof String client) {
@@ -28,7 +47,7 @@ record MemberClients(Rados rados, RbdImage image) {
     }
 
     /** A living QEMU is among the clients. So if only one of this host has no note, it is that QEMU. */
-    void note(String vmId, BooleanSupplier lives) throws IOException {
+    void note(String vmId, long run, BooleanSupplier lives) throws IOException {
         String own = rados.address();
         Collection<String> known = noted().values();
         List<String> fresh = image.watchers().stream()
@@ -37,11 +56,13 @@ record MemberClients(Rados rados, RbdImage image) {
         if (fresh.size() != 1 || !lives.getAsBoolean()) {
             throw new IOException("its QEMU can't be told among the new clients of this host, " + fresh);
         }
-        String client = fresh.getFirst();
-        rados.check(
-                "note a client",
-                LibCeph.call("rados_setxattr", rados.io(), image.header(), ATTRIBUTE + vmId, client, (long)
-                        client.length()));
+        write(ATTRIBUTE + vmId, fresh.getFirst());
+        write(WITH_RUN + vmId, run + " " + fresh.getFirst());
+    }
+
+    private void write(String attribute, String value) throws IOException {
+        rados.check("note a client", LibCeph.call("rados_setxattr", rados.io(), image.header(), attribute, value, (long)
+                value.length()));
     }
 
     private Map<String, String> noted() throws IOException {

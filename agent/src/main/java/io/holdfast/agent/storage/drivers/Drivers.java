@@ -160,10 +160,11 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
     }
 
     /** See {@link StorageDriver#joined}. A failure is only logged, for the guest runs already. */
-    public void joined(String vmId, List<Disk> disks, Map<String, Datastore> datastores, BooleanSupplier lives) {
+    public void joined(
+            String vmId, long run, List<Disk> disks, Map<String, Datastore> datastores, BooleanSupplier lives) {
         for (Disk disk : disks.stream().filter(Sharing::shared).toList()) {
             try {
-                leased(disk.getDatastoreId(), datastores).joined(disk, vmId, lives);
+                leased(disk.getDatastoreId(), datastores).joined(disk, vmId, run, lives);
             } catch (IOException e) {
                 LOG.warn(
                         "the next run of VM {} can't shut this one out of {}: {}",

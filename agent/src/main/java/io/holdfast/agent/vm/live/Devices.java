@@ -146,7 +146,13 @@ public final class Devices {
             Xml address =
                     onPci ? new LiveLayout(live).freeAddress(plug.getSlot().getPci()) : Xml.NOTHING;
             parts.hypervisor().plug(run.uuid(), device.add(address).toString());
-            parts.drivers().joined(run.vmId(), List.of(plug.getDisk()), environment.datastores(), run::processLives);
+            parts.drivers()
+                    .joined(
+                            run.vmId(),
+                            run.run(),
+                            List.of(plug.getDisk()),
+                            environment.datastores(),
+                            run::processLives);
             LOG.info("VM {} run {} has got a device", run.vmId(), run.run());
             return Results.done(id);
         } catch (Hypervisor.Failure e) {
