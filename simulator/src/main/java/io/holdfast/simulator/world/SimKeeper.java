@@ -368,7 +368,7 @@ public final class SimKeeper extends Actor {
                 && !process.dying
                 && !process.stuck
                 && world.rules.mayPark(host.writeUnderWay(process)
-                        || process.writable.stream().anyMatch(id -> world.storage(id).unboundedWrites));
+                        || process.leased.stream().anyMatch(id -> world.storage(id).unboundedWrites));
     }
 
     private void park(SimProcess process) {

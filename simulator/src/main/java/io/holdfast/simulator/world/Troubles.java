@@ -105,10 +105,13 @@ public final class Troubles {
         return host.hasWatchdog() && world.hosts.stream().noneMatch(each -> each.oldAgent);
     }
 
-    /** Grants carried this run when the latest trouble of its host began. */
+    /** Grants carried this run when the latest trouble of its host began. A VM without a record gets no grace. */
     public boolean hadGrants(SimProcess process, SimHost host) {
         Record record = look(host);
-        return record.granted && record.hindered < record.since && process.runningSince < record.since - UNTOLD;
+        return record.granted
+                && world.database.stored().placements().containsKey(process.vm.id())
+                && record.hindered < record.since
+                && process.runningSince < record.since - UNTOLD;
     }
 
     /** Its host has no other way to keep it from writing. */
@@ -119,7 +122,7 @@ public final class Troubles {
                 || !process.running
                 || process.vm.sharesDisks()
                 || process.vm.hasPassthrough()
-                || process.writable.stream().anyMatch(datastore -> world.storage(datastore).unboundedWrites);
+                || process.leased.stream().anyMatch(datastore -> world.storage(datastore).unboundedWrites);
     }
 
     /** The source of a live move has ended, and only it knows that this process has the whole guest. */

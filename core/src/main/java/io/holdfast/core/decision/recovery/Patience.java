@@ -121,12 +121,13 @@ public final class Patience {
 
     /**
      * Its sign of life has moved since both its reports and this lease stopped. That stands, whatever later reads show.
-     * A slow BMC gets the time for its second read.
+     * A slow BMC gets the time for two reads.
      */
     private boolean showedLifeAfter(long stillNanos) {
         BmcSign sign = health.sign();
         long from = Math.max(suspicion.sinceNanos(), stillNanos + MILLI * lease.renewMillis());
-        return sign.movedNanos() >= from || (power().signShown() && sign.lastNanos() >= from && !sign.stopped());
+        boolean undecided = sign.lastNanos() >= from ? !sign.stopped() : firstReadIsOpen() && !readIsOverdue();
+        return sign.movedNanos() >= from || (power().signShown() && undecided);
     }
 
     /** For a guest of this host that keeps its lease, and is to leave by the policy table. */
@@ -169,16 +170,23 @@ public final class Patience {
                 && alone();
     }
 
-    /** Its BMC fell silent with it. A read that is still open tells that only of a BMC that is usually quick. */
+    private boolean firstReadIsOpen() {
+        return suspicion.power().last() == null && suspicion.power().asked() != null;
+    }
+
+    /** That can be said only of a BMC that is usually quick. */
+    private boolean readIsOverdue() {
+        return power().bmcQuick()
+                && turn.now.millisSince(suspicion.power().askedNanos()) >= 2 * PowerFacts.QUICK_MILLIS;
+    }
+
+    /** Its BMC fell silent with it. */
     private boolean lostItsPower() {
         PowerLadder reads = suspicion.power();
-        boolean overdue = power().bmcQuick()
-                && reads.asked() != null
-                && turn.now.millisSince(reads.askedNanos()) >= 2 * PowerFacts.QUICK_MILLIS;
         return turn.host(health.host()).bmc() != null
                 && !power().bmcFailed()
                 && !reads.reached()
-                && (reads.last() != null || overdue)
+                && (reads.last() != null || (firstReadIsOpen() && readIsOverdue()))
                 && alone();
     }
 
