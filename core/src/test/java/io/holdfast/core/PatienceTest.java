@@ -229,4 +229,18 @@ class PatienceTest {
             assertThat(++flaps).isLessThan(18);
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"4,5000", "0,30000"})
+    void aPauseOfCephThatTheSilentHostHasCausedHoldsItsFailoverUpOnlyBriefly(long serviceGibibytes, long millis) {
+        world = World.withDefaults(3, 3, CEPH);
+        world.told = (_, report) -> Told.withServices(report, serviceGibibytes << 30);
+        world.run(1000);
+        List<VmId> vms = world.on(1);
+        cut(true, world.at(1));
+        Stream.of(hosts(world, 2, 3)).forEach(host -> host.storageCut = true);
+        world.run(12_000);
+        cut(false, hosts(world, 2, 3));
+        assertThat(failover(vms)).isBetween(millis, millis + 4000);
+    }
 }

@@ -14,7 +14,6 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PowerLadder;
 import io.holdfast.core.health.PowerState;
-import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.health.Verdict;
 import io.holdfast.core.inventory.Bmc;
@@ -91,7 +90,7 @@ public final class PowerFencing {
         boolean onlyWay = needed.stream().anyMatch(each -> !expires(each) && !locksOut(each))
                 || (awaited && !IsolationProofs.watchdogCounts(turn, host));
         boolean faster = awaited || needed.stream().anyMatch(this::fasterByPower);
-        if ((spares ? onlyWay && waitedFor(passed, _ -> true) : onlyWay || (faster && !mayServeCeph()))
+        if ((spares ? onlyWay && waitedFor(passed, _ -> true) : onlyWay || (faster && !patience.mayServeCeph()))
                 && maySwitchOff()) {
             powerOff();
         }
@@ -153,14 +152,7 @@ public final class PowerFencing {
     private boolean locksOut(Datastore datastore) {
         return datastore.lockOutDriver() != null
                 && (!StorageFencing.fails(turn, suspicion, datastore.id())
-                        || (datastore.location() instanceof Datastore.Location.Ceph && mayServeCeph()));
-    }
-
-    /** Ceph may need this host for its majority or its replicas. A host tells only that it runs some service. */
-    private boolean mayServeCeph() {
-        return !(turn.health(host).report() instanceof Report report && report.serviceMemoryBytes() == 0)
-                && turn.datastores().values().stream()
-                        .anyMatch(each -> each.location() instanceof Datastore.Location.Ceph);
+                        || (datastore.location() instanceof Datastore.Location.Ceph && patience.mayServeCeph()));
     }
 
     /** No peer gets an answer from the host, and a BMC that is believed says that its power is on. */

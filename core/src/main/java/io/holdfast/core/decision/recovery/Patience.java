@@ -9,9 +9,11 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.PowerFacts;
 import io.holdfast.core.health.PowerLadder;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.patience.BmcSign;
@@ -204,14 +206,14 @@ public final class Patience {
     }
 
     /**
-     * A mirrored storage pauses for the other site when it loses one. The end of that pause is no switch that comes
-     * back port by port, so it holds up the failover of a whole site only briefly.
+     * A mirrored storage pauses when it loses a site, and so does a Ceph that loses a host. The end of that pause is no
+     * switch that comes back port by port, so it holds up the failover of that site or host only briefly.
      */
     private boolean settled(long sinceNanos) {
         Stream<Comeback> backs = comebacks(turn, health.wholeNanos(), sinceNanos);
         return settled(
                 turn,
-                siteIsSilent()
+                siteIsSilent() || (mayServeCeph() && alone())
                         ? backs.filter(back -> !pausedWithIt(back) || turn.nanos() - back.backNanos() < LINK_NANOS)
                         : backs);
     }
@@ -219,6 +221,13 @@ public final class Patience {
     /** A lease that was lost meanwhile no longer tells when its pause began. */
     private boolean pausedWithIt(Comeback back) {
         return !back.unheard() && (back.leftNanos() == 0 || Math.abs(back.leftNanos() - silentNanos) <= together(turn));
+    }
+
+    /** Ceph may need this host for its majority or its replicas. A host tells only that it runs some service. */
+    public boolean mayServeCeph() {
+        return !(health.report() instanceof Report report && report.serviceMemoryBytes() == 0)
+                && turn.datastores().values().stream()
+                        .anyMatch(each -> each.location() instanceof Datastore.Location.Ceph);
     }
 
     private boolean siteIsSilent() {
