@@ -50,6 +50,14 @@ public final class RestartsWhileFaultLasts implements Invariant {
         }
     }
 
+    /** A reset is a further failure: the host's other leases stop only then, and their grace begins. */
+    @Override
+    public void writerGone(World world, SimProcess process, SimHost host) {
+        if (!host.keeper().works() && downtimes.get(process.vm.id()) instanceof Downtime down) {
+            down.unbroken = 0;
+        }
+    }
+
     private void look(World world) {
         world.at(world.now() + SECOND, () -> look(world));
         StoredState stored = world.database.stored();
