@@ -476,8 +476,11 @@ public final class RestartPlanning {
             if (recovery.stage() == Stage.ISOLATED || recovery.stage() == Stage.PLACED || waitsForRoom) {
                 demands.put(vm.id(), startDemand(turn, vm, recovery));
             } else if (recovery.stage() == Stage.ISOLATING && provable) {
-                PlanVm away = leaving(turn, vm, turn.placement(vm.id()).servingHost());
-                if (recovery.leaving() || recovery.preferredHost() != null) {
+                HostId from = turn.placement(vm.id()).servingHost();
+                PlanVm away = leaving(turn, vm, from);
+                // A guest that is being locked out is lost, and takes a place whether or not one was promised.
+                boolean lost = ParkedRuns.lockedOut(turn, turn.liveHere(vm.id(), from));
+                if (lost || recovery.leaving() || recovery.preferredHost() != null) {
                     demands.put(vm.id(), away);
                 } else if (vm.priority().compareTo(lowest) < 0) {
                     rivals.add(away);
