@@ -1,5 +1,6 @@
 package io.holdfast.agent;
 
+import io.holdfast.agent.storage.nfs.NfsParking;
 import static io.holdfast.agent.Workers.daemon;
 
 import io.grpc.ChannelCredentials;
@@ -242,7 +243,8 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         vms = new VmCommands(parts);
         halted = new HaltedGuests(parts, waits::excused, Workers.bounded("halted", 4));
         waking = new Waking(parts, welcomes::last);
-        status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking, ends);
+        NfsParking nfs = new NfsParking(Path.of(configuration.emulator()), Workers.bounded("nfs", 1), board.agent().getParksOnNfs());
+status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking, ends, nfs);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
         heartbeats = new GuestHeartbeats(
                 localRuns,

@@ -75,7 +75,7 @@ final class BenchCommand implements Callable<Integer> {
             LabOptions options = nfs ? size.options(true) : size.options(true).on(storage);
             if (nfs && !options.equals(new LabLauncher.Size().options(true))) {
                 throw new LabException(
-                        "--storage nfs: its lab has two hosts and one guest, and takes no options for that");
+                        "--storage nfs: its lab has two hosts and two guests, and takes no options for that");
             }
             if (trials < 1 || trials > 1000) {
                 throw new LabException("--trials " + trials + ": 1 to 1000");
@@ -110,7 +110,7 @@ final class BenchCommand implements Callable<Integer> {
                 return nfs ? bench.runOnNfs(file) : bench.run(file);
             }
             if (nfs) {
-                NfsServer.fetchPackages(Programs.here());
+                NfsCluster.prepare();
             }
             return Instance.launch(size.keep, options.pair());
         }

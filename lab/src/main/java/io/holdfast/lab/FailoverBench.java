@@ -126,10 +126,10 @@ final class FailoverBench {
     int runOnNfs(Optional<Path> json) throws IOException {
         Figures noted = new Figures();
         figures.put(Case.LEASE_ONLY, noted);
-        try (PausedSmallCluster cluster = PausedSmallCluster.onNfsWithBmcs(terminal)) {
+        try (NfsCluster cluster = NfsCluster.build(terminal)) {
             for (int trial = 1; trial <= trials; trial++) {
                 cluster.mend();
-                NfsFailover.Result result = new NfsFailover(cluster).run();
+                NfsFailover.Result result = new NfsFailover(cluster.first()).run();
                 noted.trials++;
                 noted.cutToStart.add(result.startMillis());
                 noted.cutToGuest.add(result.guestMillis());

@@ -60,13 +60,18 @@ record HostSystem(Programs programs, String release) {
 
     /** The host boots this system from now on, and logs to that folder. */
     void putOn(SanHost host, Path logs) {
+putOn(host, logs, this);
+}
+
+/** The same with the kernel of another release. */
+void putOn(SanHost host, Path logs, HostSystem ofKernel) {
         List<String> options = new ArrayList<>(options(logs));
         if (foreign()) {
             options.add("root=" + layers());
             options.add("show=" + programs.home());
             options.add("show=" + System.getProperty("java.home"));
         }
-        host.equip(kernel(), options, "true");
+        host.equip(ofKernel.kernel(), options, "true");
     }
 
     /** What {@link SmallVm} gets for every host with KVM. */
@@ -83,7 +88,7 @@ record HostSystem(Programs programs, String release) {
         return Installation.base(programs, release, List.of());
     }
 
-    private Path kernel() {
+    Path kernel() {
         return programs.home().resolve(foreign() ? ".tools/lab/kernel-" + release : ".tools/lab/guest");
     }
 }

@@ -12,7 +12,7 @@ record NfsFailover(PausedSmallCluster cluster) {
     Result run() {
         SmallCluster small = cluster.small();
         Lab lab = small.lab();
-        LabHost lost = cluster.busiest(1).getFirst();
+        LabHost lost = lab.host(lab.client().vm(SmallCluster.VM).host().name());
         SanHost host = small.hosts().get(lost.number() - 1);
         SanHost other = small.hosts().get(2 - lost.number());
         long run = lab.client().vm(SmallCluster.VM).run();
@@ -29,7 +29,7 @@ record NfsFailover(PausedSmallCluster cluster) {
         int count = cluster.guest().count();
         Waiting.until(
                 () -> other.qemuCommandLines().stream()
-                        .anyMatch(line -> QemuWatch.guest(line).isPresent()),
+                        .anyMatch(line -> QemuWatch.guest(line).map(QemuWatch::vm).filter(SmallCluster.VM::equals).isPresent()),
                 200,
                 LIMIT_MILLIS,
                 () -> small.cluster().describe(SmallCluster.VM));

@@ -89,7 +89,11 @@ final class NfsServer implements AutoCloseable {
         vm.run("rpc.nfsd 0");
     }
 
-    Path disk() {
+    String run(String script) {
+return vm.run(script);
+}
+
+Path disk() {
         return disk;
     }
 

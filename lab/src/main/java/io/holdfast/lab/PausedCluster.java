@@ -22,7 +22,10 @@ interface PausedCluster extends AutoCloseable {
     /** Whether this host's BMC gets a sign of life from now on. Returns when the manager knows of one that it gets. */
     void signOfLife(LabHost host, boolean given);
 
-    /** For each host, what changes when it is reset or switched off. */
+    /** Gives the guests work that the fault is to interrupt. */
+default void beforeFault() {}
+
+/** For each host, what changes when it is reset or switched off. */
     Map<String, String> hostBoots();
 
     /** For each guest, what changes when it is started anew. */

@@ -47,7 +47,10 @@ final class PausedSmallCluster implements PausedCluster {
     }
 
     static PausedSmallCluster onNfs(Terminal terminal) throws IOException {
-        SmallCluster small = new SmallCluster("nfs", true);
+        return onNfs(new SmallCluster("nfs", true), terminal);
+}
+
+static PausedSmallCluster onNfs(SmallCluster small, Terminal terminal) throws IOException {
         NfsServer server = new NfsServer(small.lab());
         Path disk = CountingGuest.disk(small.lab().paths().root());
         try (Progress progress = new Progress(terminal)) {
@@ -76,7 +79,11 @@ final class PausedSmallCluster implements PausedCluster {
         return small;
     }
 
-    CountingGuest guest() {
+    NfsServer server() {
+return nfs.orElseThrow();
+}
+
+CountingGuest guest() {
         return guest;
     }
 

@@ -78,7 +78,10 @@ final class PausesBench implements Callable<Integer> {
         if (place == PauseCase.Place.NFS) {
             NfsServer.fetchPackages(Programs.here());
         }
-        return Instance.launch(keep, place == PauseCase.Place.PAIR);
+        if (place == PauseCase.Place.NFS_ON_DEBIAN_13) {
+NfsCluster.prepare();
+}
+return Instance.launch(keep, place == PauseCase.Place.PAIR);
     }
 
     private int oneLabAfterTheOther(List<List<PauseCase>> labs) throws IOException, InterruptedException {
@@ -108,6 +111,7 @@ final class PausesBench implements Callable<Integer> {
             case CEPH -> new PausedLab(Session.begin(options.on(LabOptions.Storage.CEPH), terminal));
             case SAN -> PausedSmallCluster.onSan(terminal);
             case NFS -> PausedSmallCluster.onNfsWithBmcs(terminal);
+case NFS_ON_DEBIAN_13 -> NfsCluster.build(terminal);
         };
     }
 

@@ -35,7 +35,7 @@ class ScriptedSabotageTest {
                 broken(
                         "no grace on a network file system",
                         "SecondLegTest.guestsThatCannotBeParkedOutlastHalfAMinuteWithoutStorageAndManager",
-                        cut("Grants.answer", "unboundedWrites", false)),
+                        cut("Grants", "unboundedWrites", false)),
                 broken(
                         "a later generation ends a run that grants carry",
                         "SecondLegTest.aCopyThatTakesTheSilentSlotEndsNoRunThatGrantsCarry",

@@ -1,5 +1,6 @@
 package io.holdfast.agent.fence;
 
+import io.holdfast.agent.storage.nfs.NfsParking;
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.state.RunJournal;
@@ -28,7 +29,8 @@ public final class AgentStatusWriter {
     private final Leases leases;
     private final Waking waking;
     private final RunEnds ends;
-    private final ProcessId self;
+    private final NfsParking nfs;
+private final ProcessId self;
 
     public AgentStatusWriter(
             StatusBoard board,
@@ -37,7 +39,8 @@ public final class AgentStatusWriter {
             RunJournal journal,
             Leases leases,
             Waking waking,
-            RunEnds ends) {
+            RunEnds ends, NfsParking nfs) {
+this.nfs = nfs;
         this.board = board;
         this.welcomes = welcomes;
         this.localRuns = localRuns;
@@ -98,6 +101,8 @@ public final class AgentStatusWriter {
         }
         leases.grants().addTo(status.addAllHarmless(ends.harmless()));
         leases.sites().addTo(status);
+status.setParksOnNfs(nfs.possible(welcome.getDatastoresList(), localRuns.all().stream().map(LocalRun::pid).toList(),
+board.keeper().getCancelsNfs(), status.getWrittenNanos()));
         status.addAllRuns(leases.tools().living());
         for (RunJournal.Entry end : journal.unacknowledgedEnds()) {
             status.addEndedBuilder().setVmId(end.vmId()).setRun(end.run());

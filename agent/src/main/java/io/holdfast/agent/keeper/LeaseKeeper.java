@@ -54,7 +54,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final WatchdogDevice watchdog;
     private final ProcessWatch watch = new ProcessWatch();
     private final StorageSockets sockets = new StorageSockets();
-    private final LivingRuns runs;
+    private final NfsRequests nfs;
+private final LivingRuns runs;
     private final KeptLeases leases;
     private final Parking parking;
     private final SiteFreeze sites;
@@ -83,11 +84,13 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                 ? board.agent().getWelcome()
                 : new WelcomeMemory(host.stateDirectory()).last();
         HostProcesses processes = new HostProcesses(host.hostId());
-        runs = new LivingRuns(board::agent, () -> welcome, processes, watch, sockets);
         leases = new KeptLeases(host, areas, this, this);
-        parking = new Parking(board.keeper().getFrozenList(), () -> welcome, sockets, this::changed, host.bootNanos());
+nfs = new NfsRequests(board::agent, () -> welcome, leases::answers, this::changed);
+nfs.takeOver(board.keeper());
+runs = new LivingRuns(board::agent, () -> welcome, processes, watch, sockets, nfs);
+        parking = new Parking(board.keeper().getFrozenList(), () -> welcome, sockets, nfs, this::changed, host.bootNanos());
         sites = new SiteFreeze(board.keeper().getSiteFrozenList(), board::agent, this::changed, host.bootNanos());
-        fence = new SelfFence(leases, runs, parking, sites, this::changed, host.bootNanos());
+        fence = new SelfFence(leases, runs, parking, sites, nfs, this::changed, host.bootNanos());
         FormerIdentity former = new FormerIdentity(processes, watchdog);
         feeder = new WatchdogFeeder(
                 watchdog,
@@ -117,7 +120,8 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         changed();
         daemon("self-fence", fence);
         daemon("watchdog", feeder);
-        daemon("sign-of-life", sign);
+        daemon("nfs-requests", nfs);
+daemon("sign-of-life", sign);
         daemon("vm-search", runs);
         daemon("former-trial", trial::disownFormer);
         daemon("agent", () -> {
@@ -231,6 +235,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                             .setTimeoutMillis(watchdog.timeoutMillis())
                             .setIdentity(watchdog.identity()));
             leases.addTo(status);
+nfs.addTo(status);
             board.post(status);
         }
     }

@@ -61,13 +61,13 @@ final class LivingRuns implements Runnable {
             Supplier<Welcome> welcome,
             HostProcesses processes,
             ProcessWatch watch,
-            StorageSockets sockets) {
+            StorageSockets sockets, NfsRequests nfs) {
         this.agent = agent;
         this.welcome = welcome;
         this.processes = processes;
         this.watch = watch;
         this.sockets = sockets;
-        queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
+        queued = new QueuedWrites(welcome, sockets, QueuedWrites.ofKernel(nfs));
     }
 
     /** A run is listed once as announced, and once more for its QEMU. */

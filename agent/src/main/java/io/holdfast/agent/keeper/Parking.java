@@ -1,5 +1,7 @@
 package io.holdfast.agent.keeper;
 
+import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.Freezer;
 import io.holdfast.agent.system.FrozenProcess;
@@ -38,7 +40,9 @@ final class Parking {
 
     private final Supplier<Welcome> welcome;
     private final StorageSockets sockets;
-    private final QueuedWrites queued;
+    private final NfsRequests nfs;
+private final FileWrites files = new FileWrites();
+private final QueuedWrites queued;
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<ProcessId, Entry> entries = new ConcurrentHashMap<>();
@@ -47,19 +51,21 @@ final class Parking {
     Parking(
             List<FrozenRun> former,
             Supplier<Welcome> welcome,
-            StorageSockets sockets,
-            Runnable post,
+            StorageSockets sockets, NfsRequests nfs, Runnable post,
             LongSupplier bootNanos) {
         this.welcome = welcome;
         this.sockets = sockets;
-        queued = new QueuedWrites(welcome, sockets, WaitingPackets::drop);
+this.nfs = nfs;
+        queued = new QueuedWrites(welcome, sockets, QueuedWrites.ofKernel(nfs));
         this.post = post;
         this.bootNanos = bootNanos;
         former.forEach(each -> put(each.getRun(), each.getParked()));
     }
 
     private void put(GuardedRun run, boolean parked) {
-        entries.put(run.getProcess(), new Entry(run, parked, bootNanos.getAsLong()));
+        Entry entry = new Entry(run, parked, bootNanos.getAsLong());
+entries.put(run.getProcess(), entry);
+files.forget(entry.process());
     }
 
     List<FrozenRun> list() {
@@ -84,9 +90,11 @@ final class Parking {
 
     /** Whether it can be proven of this run that no write is under way. */
     boolean possible(GuardedRun run) {
-        return run.getParkable()
-                && run.getProcess().getPid() != 0
-                && Drivers.writesNoFile(welcome.get(), run.getDatastoresList());
+        List<String> others = new ArrayList<>(run.getDatastoresList());
+if (nfs.inUse() || parked(run)) {
+nfs.among(run.getDatastoresList()).forEach(export -> others.remove(export.getDatastoreId()));
+}
+return run.getParkable() && run.getProcess().getPid() != 0 && Drivers.writesNoFile(welcome.get(), others);
     }
 
     /** Takes the next step with each of these runs. Gives those that can't be parked, and must be killed. */
@@ -149,11 +157,16 @@ final class Parking {
                 Drivers.ports(welcome.get(), entry.run().getDatastoresList()));
         process.resetConnections();
         boolean drained = FrozenProcess.drained(process.devices());
-        if (!still && !onBlockDevice(entry.run()) && process.stuck()) {
+        List<Datastore> exports = nfs.among(entry.run().getDatastoresList());
+if (!still && !onBlockDevice(entry.run()) && exports.isEmpty() && process.stuck()) {
             throw new IOException("a thread does not come back from the kernel");
         }
-        // A kill may have taken its descriptors away while they were listed.
-        if (!still || !drained || QemuProcesses.dying(process.pid())) {
+        if (!still) {
+files.forget(process);
+}
+boolean writes = !still || !drained || (!exports.isEmpty() && files.remain(process, exports));
+// A kill may have taken its descriptors away while they were listed.
+if (writes || QemuProcesses.dying(process.pid())) {
             queued.forget(entry.run().getProcess());
             return false;
         }
@@ -183,6 +196,7 @@ final class Parking {
                         .map(GuardedRun::getProcess)
                         .noneMatch(entry.run().getProcess()::equals)) {
                     entries.remove(entry.run().getProcess());
+files.forget(process);
                     queued.forget(entry.run().getProcess());
                 }
             } else if (entry.parked()

@@ -1,5 +1,6 @@
 package io.holdfast.agent.keeper;
 
+import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.protocol.agent.GuardedRun;
@@ -43,7 +44,14 @@ final class QueuedWrites {
         next = task(flush);
     }
 
-    /** Ask again while it says yes. Only a flush counts that began after the run's last packet. */
+    static Flush ofKernel(NfsRequests nfs) {
+return () -> {
+nfs.disconnect();
+WaitingPackets.drop();
+};
+}
+
+/** Ask again while it says yes. Only a flush counts that began after the run's last packet. */
     synchronized boolean remain(GuardedRun run) throws IOException {
         ProcessId process = run.getProcess();
         if (StorageSockets.orphansHoldData(Drivers.ports(welcome.get(), run.getDatastoresList()))) {

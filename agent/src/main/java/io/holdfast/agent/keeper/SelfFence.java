@@ -1,5 +1,6 @@
 package io.holdfast.agent.keeper;
 
+import java.util.stream.Stream;
 import io.holdfast.agent.lease.GuardedTools;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.GuardedRun;
@@ -35,7 +36,8 @@ final class SelfFence implements Runnable {
     private final LivingRuns runs;
     private final Parking parking;
     private final SiteFreeze sites;
-    private final Runnable post;
+    private final NfsRequests nfs;
+private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<RunId, VirtualMachine> killed = new ConcurrentHashMap<>();
     private final AtomicLong passes = new AtomicLong();
@@ -45,13 +47,13 @@ final class SelfFence implements Runnable {
             KeptLeases leases,
             LivingRuns runs,
             Parking parking,
-            SiteFreeze sites,
-            Runnable post,
+            SiteFreeze sites, NfsRequests nfs, Runnable post,
             LongSupplier bootNanos) {
         this.leases = leases;
         this.runs = runs;
         this.parking = parking;
         this.sites = sites;
+this.nfs = nfs;
         this.post = post;
         this.bootNanos = bootNanos;
     }
@@ -101,7 +103,10 @@ final class SelfFence implements Runnable {
         if (!toPark.isEmpty()) {
             killOnLoss(parking.park(List.copyOf(toPark)));
         }
-        List<GuardedRun> unfrozen = sites.step(all, parking::holds);
+        nfs.cancelFor(Stream.concat(doomed.stream(), toPark.stream())
+.filter(run -> !parking.parked(run) && !run.getDatastoresList().stream().allMatch(leases::held))
+.toList());
+List<GuardedRun> unfrozen = sites.step(all, parking::holds);
         if (!unfrozen.isEmpty()) {
             kill(unfrozen, EndCause.END_CAUSE_SELF_FENCED, "its site lease has lapsed, and it could not be frozen");
         }

@@ -252,4 +252,9 @@ public final class Leases implements AutoCloseable {
     public synchronized void close() {
         byDatastore.values().forEach(DatastoreLease::close);
     }
+
+/** The keeper has been told to cancel the NFS requests of a run that loses its lease. */
+public boolean parksOnNfs() {
+return keeper.board().agent().getParksOnNfs();
+}
 }

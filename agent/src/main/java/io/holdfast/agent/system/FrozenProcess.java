@@ -1,5 +1,7 @@
 package io.holdfast.agent.system;
 
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
@@ -14,8 +16,7 @@ import java.util.Map;
 
 /**
  * Finds out whether a process that the {@link Freezer} holds has a write under way (docs/decisions/parking.md). It
- * covers threads, TCP connections and block devices. The kernel does not tell which requests to a <em>file</em> it
- * holds, so the caller must know that the process writes none.
+ * covers threads, TCP connections and block devices. Requests to <em>files</em> are left to the caller.
  */
 public record FrozenProcess(int pid, long startTicks) {
     private static final int SO_TYPE = 3;
@@ -133,7 +134,31 @@ public record FrozenProcess(int pid, long startTicks) {
         return true;
     }
 
-    private Map<Integer, String> descriptors() throws IOException {
+    /** The paths that it has open for writing, by descriptor. It asks no server. */
+public Map<Integer, String> writtenFiles() throws IOException {
+Map<Integer, String> files = new HashMap<>();
+for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+// The link's own permissions are the descriptor's mode.
+if (open.getValue().startsWith("/")
+&& Files.getPosixFilePermissions(proc("fd/" + open.getKey()), LinkOption.NOFOLLOW_LINKS)
+.contains(PosixFilePermission.OWNER_WRITE)) {
+files.put(open.getKey(), open.getValue());
+}
+}
+return files;
+}
+
+/** Gives a copy of one of its descriptors, which the caller closes. */
+public int borrow(int descriptor) throws IOException {
+int process = QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));
+try {
+return QemuProcesses.borrow(process, descriptor);
+} finally {
+LibC.close(process);
+}
+}
+
+private Map<Integer, String> descriptors() throws IOException {
         Map<Integer, String> targets = new HashMap<>();
         for (Path entry : list(proc("fd"))) {
             targets.put(

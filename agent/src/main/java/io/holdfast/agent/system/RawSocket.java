@@ -1,5 +1,9 @@
 package io.holdfast.agent.system;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -22,12 +26,27 @@ public final class RawSocket implements AutoCloseable {
     private static final short ALL_PROTOCOLS = 0x0300;
     private static final int ENOBUFS = 105;
     private static final int LONGEST = 256;
+private static final int NETLINK_SOCK_DIAG = 4;
+    private static final short NLMSG_ERROR = 2;
+    private static final short NLMSG_DONE = 3;
+    private static final short NLM_F_REQUEST = 1;
+    public static final short NLM_F_ACK = 4;
+    public static final short NLM_F_DUMP = 0x300;
+    private static final int HEADER_BYTES = 16;
+    private static final int TYPE_AT = 4;
+    /** The kernel fills no more into one answer. */
+    private static final int ANSWER_BYTES = 32 * 1024;
+
 
     private final int descriptor;
 
     private RawSocket(int family) throws IOException {
+this(family, 0);
+}
+
+private RawSocket(int family, int protocol) throws IOException {
         descriptor = (int)
-                LibC.syscall("socket", SystemCall.SOCKET, family, SOCK_RAW | LibC.O_NONBLOCK | LibC.O_CLOEXEC, 0, 0);
+                LibC.syscall("socket", SystemCall.SOCKET, family, SOCK_RAW | LibC.O_NONBLOCK | LibC.O_CLOEXEC, protocol, 0);
     }
 
     /** For questions and orders to the kernel's routing. */
@@ -35,7 +54,12 @@ public final class RawSocket implements AutoCloseable {
         return new RawSocket(AF_NETLINK);
     }
 
-    /** Receives a message whenever a link of this host comes, goes or changes. */
+    /** For questions and orders about other sockets: see sock_diag(7). */
+public static RawSocket ofSockets() throws IOException {
+return new RawSocket(AF_NETLINK, NETLINK_SOCK_DIAG);
+}
+
+/** Receives a message whenever a link of this host comes, goes or changes. */
     public static RawSocket ofLinkEvents() throws IOException {
         RawSocket socket = new RawSocket(AF_NETLINK);
         try (Arena arena = Arena.ofConfined()) {
@@ -101,7 +125,39 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
-    @Override
+        /** Gives the entries in the answer to a netlink request. The kernel makes each part of it within this thread's own calls. */
+    public List<ByteBuffer> ask(short type, short flags, ByteBuffer body) throws IOException {
+        int length = HEADER_BYTES + body.remaining();
+        send(ByteBuffer.allocate(length)
+                .order(ByteOrder.nativeOrder())
+                .putInt(length)
+                .putShort(type)
+                .putShort((short) (NLM_F_REQUEST | flags))
+                .position(HEADER_BYTES)
+                .put(body)
+                .array());
+        List<ByteBuffer> entries = new ArrayList<>();
+        while (true) {
+            ByteBuffer part = ByteBuffer.wrap(receive(0, ANSWER_BYTES)).order(ByteOrder.nativeOrder());
+            if (part.limit() < HEADER_BYTES) {
+                throw new IOException("the kernel's answer about its network breaks off");
+            }
+            for (int at = 0; at < part.limit(); at += (part.getInt(at) + 3) & ~3) {
+                short kind = part.getShort(at + TYPE_AT);
+                ByteBuffer content = part.slice(at + HEADER_BYTES, part.getInt(at) - HEADER_BYTES)
+                        .order(ByteOrder.nativeOrder());
+                if (kind == NLMSG_DONE || kind == NLMSG_ERROR) {
+                    if (content.getInt(0) < 0) {
+                        throw new LibC.NativeException("netlink", -content.getInt(0));
+                    }
+                    return entries;
+                }
+                entries.add(content);
+            }
+        }
+    }
+
+@Override
     public void close() {
         LibC.close(descriptor);
     }

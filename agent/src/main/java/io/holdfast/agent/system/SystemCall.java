@@ -26,8 +26,10 @@ enum SystemCall {
     SCHED_SETSCHEDULER(144, 119),
     SOCKET(41, 198),
     SOCKETPAIR(53, 199),
-    UNSHARE(272, 97),
-    USERFAULTFD(323, 282);
+    UMOUNT2(166, 39),
+UNSHARE(272, 97),
+    USERFAULTFD(323, 282),
+UTIMENSAT(280, 88);
 
     private final int x86;
     private final int arm;

@@ -17,18 +17,12 @@ import java.util.concurrent.locks.LockSupport;
  * card's driver has taken already can't be dropped.
  */
 public final class WaitingPackets {
-    private static final short NLMSG_ERROR = 2;
-    private static final short NLMSG_DONE = 3;
     private static final short RTM_GETLINK = 18;
     private static final short RTM_SETLINK = 19;
     private static final short RTM_DELNEIGH = 29;
     private static final short RTM_GETNEIGH = 30;
     private static final short RTM_GETQDISC = 38;
-    private static final short NLM_F_REQUEST = 1;
-    private static final short NLM_F_ACK = 4;
-    private static final short NLM_F_DUMP = 0x300;
     private static final short NUD_INCOMPLETE = 1;
-    private static final int ENOENT = 2;
     private static final int ENODEV = 19;
     private static final int EOPNOTSUPP = 95;
     private static final short IFLA_TXQLEN = 13;
@@ -37,17 +31,13 @@ public final class WaitingPackets {
     private static final short TCA_STATS = 3;
     private static final int ATTRIBUTE_TYPE = 0x3fff;
 
-    private static final int HEADER_BYTES = 16;
     private static final int ENTRY_BYTES = 12;
-    private static final int TYPE_AT = 4;
     private static final int STATE_AT = 8;
     private static final int LINK_BYTES = 16;
     private static final int QUEUE_BYTES = 20;
     private static final int INDEX_AT = 4;
     private static final int PARENT_AT = 12;
     private static final int BACKLOG_AT = 32;
-    /** The kernel fills no more into one answer. */
-    private static final int ANSWER_BYTES = 32 * 1024;
     /** A long listing can skip an entry while others go. */
     private static final int LISTINGS = 2;
     /** A queue has stalled if it does not send what it holds within this time. */
@@ -70,7 +60,7 @@ public final class WaitingPackets {
     public static void drop() throws IOException {
         try (RawSocket kernel = RawSocket.ofRouting()) {
             for (int listing = 0; listing < LISTINGS; listing++) {
-                for (ByteBuffer entry : ask(kernel, RTM_GETNEIGH, NLM_F_DUMP, ByteBuffer.allocate(ENTRY_BYTES))) {
+                for (ByteBuffer entry : kernel.ask(RTM_GETNEIGH, RawSocket.NLM_F_DUMP, ByteBuffer.allocate(ENTRY_BYTES))) {
                     if ((entry.getShort(STATE_AT) & NUD_INCOMPLETE) != 0) {
                         delete(kernel, entry);
                     }
@@ -100,7 +90,7 @@ public final class WaitingPackets {
     private static Map<Queue, Bytes> filledQueues(RawSocket kernel) throws IOException {
         Map<Queue, Bytes> filled = new HashMap<>();
         try {
-            for (ByteBuffer queue : ask(kernel, RTM_GETQDISC, NLM_F_DUMP, ByteBuffer.allocate(QUEUE_BYTES))) {
+            for (ByteBuffer queue : kernel.ask(RTM_GETQDISC, RawSocket.NLM_F_DUMP, ByteBuffer.allocate(QUEUE_BYTES))) {
                 attribute(queue, QUEUE_BYTES, TCA_STATS)
                         .filter(counts -> counts.getInt(BACKLOG_AT) > 0)
                         .ifPresent(counts -> filled.put(
@@ -119,7 +109,7 @@ public final class WaitingPackets {
     /** The kernel empties a link's queues when their length is changed. Carrier, routes and shaping stay. */
     private static void empty(RawSocket kernel, int index) throws IOException {
         try {
-            for (ByteBuffer link : ask(kernel, RTM_GETLINK, NLM_F_ACK, aboutLink(index, 0))) {
+            for (ByteBuffer link : kernel.ask(RTM_GETLINK, RawSocket.NLM_F_ACK, aboutLink(index, 0))) {
                 if (!leadsToGuest(link)) {
                     int length = attribute(link, LINK_BYTES, IFLA_TXQLEN)
                             .orElseThrow()
@@ -147,7 +137,7 @@ public final class WaitingPackets {
                 .putShort(LINK_BYTES, (short) 8)
                 .putShort(LINK_BYTES + 2, IFLA_TXQLEN)
                 .putInt(LINK_BYTES + 4, length);
-        ask(kernel, RTM_SETLINK, NLM_F_ACK, order);
+        kernel.ask(RTM_SETLINK, RawSocket.NLM_F_ACK, order);
     }
 
     private static ByteBuffer aboutLink(int index, int attributeBytes) {
@@ -167,42 +157,10 @@ public final class WaitingPackets {
 
     private static void delete(RawSocket kernel, ByteBuffer entry) throws IOException {
         try {
-            ask(kernel, RTM_DELNEIGH, NLM_F_ACK, entry);
+            kernel.ask(RTM_DELNEIGH, RawSocket.NLM_F_ACK, entry);
         } catch (LibC.NativeException e) {
-            if (e.errno() != ENOENT && e.errno() != ENODEV) {
+            if (e.errno() != LibC.ENOENT && e.errno() != ENODEV) {
                 throw e;
-            }
-        }
-    }
-
-    /** Gives the entries in the answer. The kernel makes each part of it within this thread's own calls. */
-    private static List<ByteBuffer> ask(RawSocket kernel, short type, short flags, ByteBuffer body) throws IOException {
-        int length = HEADER_BYTES + body.remaining();
-        kernel.send(ByteBuffer.allocate(length)
-                .order(ByteOrder.nativeOrder())
-                .putInt(length)
-                .putShort(type)
-                .putShort((short) (NLM_F_REQUEST | flags))
-                .position(HEADER_BYTES)
-                .put(body)
-                .array());
-        List<ByteBuffer> entries = new ArrayList<>();
-        while (true) {
-            ByteBuffer part = ByteBuffer.wrap(kernel.receive(0, ANSWER_BYTES)).order(ByteOrder.nativeOrder());
-            if (part.limit() < HEADER_BYTES) {
-                throw new IOException("the kernel's answer about its network breaks off");
-            }
-            for (int at = 0; at < part.limit(); at += (part.getInt(at) + 3) & ~3) {
-                short kind = part.getShort(at + TYPE_AT);
-                ByteBuffer content = part.slice(at + HEADER_BYTES, part.getInt(at) - HEADER_BYTES)
-                        .order(ByteOrder.nativeOrder());
-                if (kind == NLMSG_DONE || kind == NLMSG_ERROR) {
-                    if (content.getInt(0) < 0) {
-                        throw new LibC.NativeException("dropping queued packets", -content.getInt(0));
-                    }
-                    return entries;
-                }
-                entries.add(content);
             }
         }
     }

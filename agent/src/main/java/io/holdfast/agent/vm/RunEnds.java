@@ -207,7 +207,8 @@ public final class RunEnds {
 
     private void awaitQueuedWrites(LocalRun localRun) throws InterruptedException {
         List<Integer> ports = Drivers.ports(welcomes.last(), localRun.datastores());
-        await(localRun, () -> queuedWrites(ports));
+        await(localRun, () -> keeper.board().keeper().getCancelledNfsCount() > 0 ? "cancelled NFS writes" : null);
+await(localRun, () -> queuedWrites(ports));
         await(localRun, () -> unsentPackets(id(localRun)));
     }
 

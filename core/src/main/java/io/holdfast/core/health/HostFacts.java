@@ -201,7 +201,7 @@ public record HostFacts(
                 formerLease,
                 slotKey,
                 true,
-                graced || grace,
+                grace,
                 gracedOn,
                 cpu,
                 cpuOfThisBoot,

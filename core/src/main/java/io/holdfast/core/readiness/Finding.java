@@ -275,8 +275,8 @@ public enum Finding {
             "The leases have one leg: a pause of the storage of more than {0} s ends the guests here. Update the agents of all hosts. Then empty this host and reboot it, so that its lease keeper is the new one.",
             "租约只有一条支撑：存储中断超过 {0} 秒就会终止此主机上的虚拟机。请更新所有主机的代理，然后清空并重启此主机，使其使用新的租约守护进程。"),
     LEASE_NO_PARKING(
-            "Guests on the network file system {0} can't be parked. When it and the manager are both away for {1} s, they are ended, and this host may be reset with all its guests. Give the two their own switches.",
-            "网络文件系统 {0} 上的虚拟机无法冻结。若它与管理节点同时中断 {1} 秒，这些虚拟机将被终止，此主机还可能连同所有虚拟机一起被重置。请为两者使用各自的交换机。"),
+            "Guests on the network file system {0} can't be parked. When it and the manager are both away for {1} s, they are ended, and this host may be reset with all its guests. Give the two their own switches, or use NFS 3 on Debian 13 as the NFS guide describes.",
+            "网络文件系统 {0} 上的虚拟机无法冻结。若它与管理节点同时中断 {1} 秒，这些虚拟机将被终止，此主机还可能连同所有虚拟机一起被重置。请为两者使用各自的交换机，或按照 NFS 指南在 Debian 13 上使用 NFS 3。"),
     LEASE_MISSING(
             "The host has no lease on {0}, so nothing can run from there. Look at its storage network.",
             "主机没有 {0} 上的租约，无法从那里运行虚拟机。请检查其存储网络。"),

@@ -31,7 +31,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
 
-/** A shared path. The kernel does not tell which requests to a file it still holds, so no run is parked there. */
+/** A shared path. Only the NFS client lets a host take back its writes to a file (docs/decisions/nfs.md). */
 public record DirectoryDriver(Datastore datastore, NfsMounts mounts) implements StorageDriver {
     private static final Abilities ABILITIES = new Abilities(
             /* writesNoFile= */ false,

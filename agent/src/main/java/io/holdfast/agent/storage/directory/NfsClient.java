@@ -78,13 +78,7 @@ record NfsClient(Machine machine) {
 
     /** What is mounted right there. It touches no storage. */
     Optional<Mount> at(Path point) throws IOException {
-        Path folder = point.getParent();
-        if (folder == null || !Files.isDirectory(folder)) {
-            return Optional.empty();
-        }
-        String real = folder.toRealPath().resolve(point.getFileName()).toString();
-        return Mount.in(machine.table("mountinfo"), real)
-                .filter(mount -> mount.point().equals(real));
+        return Mount.at(machine.table("mountinfo"), point);
     }
 
     /** The directory is there only while something is mounted on it, so no file can be made on the host's own disk. */

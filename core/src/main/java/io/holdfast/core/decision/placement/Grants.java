@@ -42,7 +42,7 @@ public final class Grants {
     private static final long STUCK_MILLIS = 10_000;
 
     /**
-     * A lost lease ends the guests that can't be parked: those on a network file system, with a shared disk or with a
+     * A lost lease ends the guests that can't be parked: those whose writes the kernel keeps, with a shared disk or with a
      * device. So a grant for their lease holds so much longer. Later versions must count with at least this time for
      * {@link HostFacts#graced} and {@link HostFacts#gracedOn}.
      */
@@ -58,11 +58,10 @@ public final class Grants {
         }
         if (facts.granted()
                 || (report.leases().stream().anyMatch(lease -> lease.legs().two()) && noOlderAgent(turn))) {
-            boolean grace =
-                    report.leases().stream().anyMatch(lease -> lease.legs().unboundedWrites());
-            if (!facts.granted() || (grace && !facts.graced())) {
-                facts = facts.withGrants(grace);
-                turn.put(facts);
+            boolean grace = gracesSharedPaths(turn, facts, report);
+if (!facts.granted() || grace != facts.graced()) {
+facts = facts.withGrants(grace);
+turn.put(facts);
             }
         }
         Map<DatastoreId, Integer> graces = new TreeMap<>();
@@ -89,7 +88,20 @@ public final class Grants {
         }
     }
 
-    /** On this host, the loss of any of its leases ends this VM's guest. */
+    /** It ends when the host parks its guests there, and every grant that had it has expired. */
+private static boolean gracesSharedPaths(StepDraft turn, HostFacts facts, Report report) {
+HostId host = facts.host();
+if (report.leases().stream().anyMatch(lease -> lease.held() && lease.legs().unboundedWrites())) {
+turn.leases = turn.leases.withGrace(host.value(), turn.nanos());
+return true;
+}
+return facts.graced()
+&& (!report.leases().stream().allMatch(LeaseStatus::renews)
+|| turn.now.millisSince(turn.leases.gracedNanos(host.value()))
+<= graceMillis(turn, host) + LeaseInForce.of(turn, host).expiryMillis());
+}
+
+/** On this host, the loss of any of its leases ends this VM's guest. */
     public static boolean neverParked(StepDraft turn, HostId host, Vm vm) {
         return vm.sharesDisks()
                 || vm.hasPassthrough()
