@@ -1,5 +1,6 @@
 package io.holdfast.core;
 
+import io.holdfast.core.inventory.Datastore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.readiness.WhatIf;
@@ -36,7 +37,7 @@ class PassthroughTest {
     private static final String FIRST = "0000:01:00.0";
     private static final String SECOND = "0000:02:00.0";
 
-    private final World world = World.withDefaults(3, 0);
+    private World world = World.withDefaults(3, 0);
     private final Map<HostId, List<HostDevice>> devices = new HashMap<>();
 
     @BeforeEach
@@ -277,6 +278,12 @@ class PassthroughTest {
 
     @Test
     void checkWarnsOfAVmThatEndsMoreSlowlyThanTheWatchdogAllows() {
+assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_NOT_PARKED);
+world = World.withDefaults(3, 0, new Datastore.Location.SharedPath("/mnt/nas"));
+assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_ENDS_SLOWLY);
+}
+
+private List<Finding> findingsOfALargeVm() {
         equip(1, FIRST);
         Vm large = World.machine(1)
                 .withRequested(RequestedState.STOPPED)
@@ -284,6 +291,6 @@ class PassthroughTest {
                 .memoryBytes(21L << 30)
                 .build();
         assertThat(ask(new Request.AddVm(asking(large, "gpu")))).isEmpty();
-        assertThat(Told.findings(world)).contains(Finding.PASSTHROUGH_ENDS_SLOWLY);
+        return Told.findings(world);
     }
 }

@@ -21,13 +21,14 @@ import picocli.CommandLine.Option;
 
 /** A Linux guest on KVM uses a virtual function and a USB device, by the commands of docs/guides/passthrough.md. */
 final class PassthroughStory {
-    /** As the guide advises for a QEMU that is slow to end. An emulated one takes seconds. */
+    /** An emulated host takes seconds to end a guest. */
     private static final int WATCHDOG_MILLIS = 12_000;
 
     private static final String VM = "quotes";
 
-    /** A {@link SectorGuest}. It has no device at first, and so shows when a guest is parked. */
     private static final long GRACE_MILLIS = 30_000;
+
+/** A {@link SectorGuest}. It has no device at first, and so shows when a guest is parked. */
 
     private static final String NEIGHBOUR = "neighbour";
 
@@ -240,7 +241,8 @@ final class PassthroughStory {
         Waiting.pause(WATCHDOG_MILLIS * 3L / 2);
         require(!first.boot().isEmpty(), "the watchdog has reset " + first.name());
         require(first.qemus().equals(plain.pid()), "the parked QEMU is not the only one: " + first.qemus());
-        figures.put("killedWhileNeighbourParked", true);
+        require(first.run("cat /run/agent.log").contains("its devices are stopped"), "the watchdog had to wait for the end of " + VM);
+figures.put("killedWhileNeighbourParked", true);
         return first.name() + " is cut off; it has killed the guest, and parked its neighbour";
     }
 

@@ -23,7 +23,8 @@ public final class DyingProcesses {
     private static final long FREEING_MILLIS_PER_GIBIBYTE = 200;
 
     private static final long STILL_NANOS = 50_000_000;
-    private static final long LOOK_NANOS = 1_000_000;
+    private static final long DEVICE_STILL_NANOS = 400_000_000;
+private static final long LOOK_NANOS = 1_000_000;
 
     /** For each process that was killed with its connections reset: the devices that may still hold its writes. */
     private final Map<ProcessId, List<Path>> silenced = new ConcurrentHashMap<>();
@@ -51,11 +52,13 @@ public final class DyingProcesses {
     private static Optional<List<Path>> silence(ProcessId id) {
         FrozenProcess process = new FrozenProcess(id.getPid(), id.getStartTicks());
         try {
-            if (QemuProcesses.dying(id.getPid()) || residentBytes(id.getPid()) < LARGE_BYTES) {
+            // The reset of a device is slow at any size.
+boolean passed = process.passedDevice().isPresent();
+if (QemuProcesses.dying(id.getPid()) || (!passed && residentBytes(id.getPid()) < LARGE_BYTES)) {
                 return Optional.empty();
             }
             Freezer.freeze(id.getPid(), id.getStartTicks());
-            long deadline = System.nanoTime() + STILL_NANOS;
+            long deadline = System.nanoTime() + (passed ? DEVICE_STILL_NANOS : STILL_NANOS);
             while (!process.still()) {
                 if (System.nanoTime() - deadline > 0) {
                     return Optional.empty();
@@ -63,7 +66,8 @@ public final class DyingProcesses {
                 LockSupport.parkNanos(LOOK_NANOS);
             }
             process.resetConnections();
-            List<Path> devices = process.devices();
+            process.stopDma();
+List<Path> devices = process.blockDevices();
             // Somebody else's kill may have taken its descriptors away while they were listed.
             return QemuProcesses.dying(id.getPid()) ? Optional.empty() : Optional.of(devices);
         } catch (IOException noProof) {

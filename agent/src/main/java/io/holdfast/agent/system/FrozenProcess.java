@@ -1,5 +1,9 @@
 package io.holdfast.agent.system;
 
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.Arena;
+import java.util.Optional;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.LinkOption;
 import java.io.IOException;
@@ -29,6 +33,11 @@ public record FrozenProcess(int pid, long startTicks) {
     private static final int BLOCK_DEVICE = 0x6000;
     private static final int THREADS_FIELD = 17;
     private static final int WRITES_FIELD = 1;
+
+/** The command register, in the region of a VFIO device that is its configuration space. */
+private static final long PCI_COMMAND = (7L << 40) + 4;
+
+private static final int BUS_MASTER = 4;
 
     /**
      * Whether every thread has left its last system call. The freezer wakes each thread that can be interrupted, so one
@@ -98,11 +107,41 @@ public record FrozenProcess(int pid, long startTicks) {
      * @throws IOException also when it drives a PCI or USB device, which no freezer stops
      */
     public List<Path> devices() throws IOException {
-        List<Path> devices = new ArrayList<>();
-        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
-            if (open.getValue().startsWith("/dev/vfio/") || open.getValue().startsWith("/dev/bus/usb/")) {
-                throw new IOException("its device " + open.getValue() + " works on while it is frozen");
-            }
+        if (passedDevice().orElse(null) instanceof String device) {
+throw new IOException("its device " + device + " works on while it is frozen");
+}
+return blockDevices();
+}
+
+/** One of the PCI or USB devices that it drives. */
+Optional<String> passedDevice() throws IOException {
+return descriptors().values().stream().filter(open -> open.startsWith("/dev/vfio/") || open.startsWith("/dev/bus/usb/")).findAny();
+}
+
+/** Takes the bus from its PCI devices, as the kernel does when the process has ended. The guest can't go on after it. */
+void stopDma() throws IOException {
+for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+if (open.getValue().equals("anon_inode:[vfio-device]") || open.getValue().startsWith("/dev/vfio/devices/")) {
+int device = borrow(open.getKey());
+try (Arena arena = Arena.ofConfined()) {
+MemorySegment command = arena.allocate(JAVA_SHORT);
+long moved = LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+command.set(JAVA_SHORT, 0, (short) (command.get(JAVA_SHORT, 0) & ~BUS_MASTER));
+moved += LibC.pwrite(device, command, Short.BYTES, PCI_COMMAND);
+moved += LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+if (moved != 3L * Short.BYTES || (command.get(JAVA_SHORT, 0) & BUS_MASTER) != 0) {
+throw new IOException("a PCI device stays a bus master");
+}
+} finally {
+LibC.close(device);
+}
+}
+}
+}
+
+List<Path> blockDevices() throws IOException {
+List<Path> devices = new ArrayList<>();
+for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
             // Nothing else is looked at: a file on a server that is away would hang this thread.
             if (open.getValue().startsWith("/dev/")) {
                 Map<String, Object> node = Files.readAttributes(proc("fd/" + open.getKey()), "unix:mode,rdev");

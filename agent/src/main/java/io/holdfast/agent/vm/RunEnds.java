@@ -142,7 +142,12 @@ public final class RunEnds {
             if (localRun.phase() != LocalRun.Phase.STARTING
                     && harmless.contains(id(localRun))
                     && endedEarly.add(id(localRun))) {
-                gone(localRun);
+// The next run could not get the devices yet. The keeper feeds the watchdog meanwhile.
+if (localRun.devices().isEmpty()) {
+gone(localRun);
+} else {
+LOG.info("VM {} run {} writes no more, and its devices are stopped", localRun.vmId(), localRun.run());
+}
             }
         }
     }

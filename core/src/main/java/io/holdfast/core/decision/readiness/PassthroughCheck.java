@@ -1,5 +1,6 @@
 package io.holdfast.core.decision.readiness;
 
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.inventory.Vm;
@@ -26,7 +27,9 @@ final class PassthroughCheck {
                 .toList();
         long endMillis = turn.vms().values().stream()
                 .filter(vm -> vm.hasPassthrough() && !vm.hardware().tuning().hugePages())
-                .mapToLong(vm -> BUS_RESET_MILLIS + (vm.memoryBytes() >> 30) * FREEING_MILLIS_PER_GIBIBYTE)
+                // Elsewhere the host proves before the kill that the guest writes no more.
+.filter(vm -> vm.writableDatastores().stream().anyMatch(id -> turn.datastores().get(id) instanceof Datastore store && store.location() instanceof Datastore.Location.SharedPath))
+.mapToLong(vm -> BUS_RESET_MILLIS + (vm.memoryBytes() >> 30) * FREEING_MILLIS_PER_GIBIBYTE)
                 .max()
                 .orElse(0);
         if (endMillis > turn.settings().lease().watchdogMillis()) {
