@@ -60,18 +60,18 @@ record HostSystem(Programs programs, String release) {
 
     /** The host boots this system from now on, and logs to that folder. */
     void putOn(SanHost host, Path logs) {
-putOn(host, logs, this);
+putOn(host, logs, this, "true");
 }
 
-/** The same with the kernel of another release. */
-void putOn(SanHost host, Path logs, HostSystem ofKernel) {
+/** The same with the kernel of another release, and a script. */
+void putOn(SanHost host, Path logs, HostSystem ofKernel, String beforeAgent) {
         List<String> options = new ArrayList<>(options(logs));
         if (foreign()) {
             options.add("root=" + layers());
             options.add("show=" + programs.home());
             options.add("show=" + System.getProperty("java.home"));
         }
-        host.equip(ofKernel.kernel(), options, "true");
+        host.equip(ofKernel.kernel(), options, beforeAgent);
     }
 
     /** What {@link SmallVm} gets for every host with KVM. */

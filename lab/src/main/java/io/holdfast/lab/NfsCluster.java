@@ -44,9 +44,10 @@ return "with their kernels";
 
 static NfsCluster build(Terminal terminal) throws IOException {
 SmallCluster small = new SmallCluster(SanHost.KVM, true);
+String client = "modprobe nfsv3; " + Programs.quoted(List.of("cp", NfsServer.packages(Programs.here()) + "/sbin/mount.nfs", "/sbin/"));
 for (int index = 0; index < small.hosts().size(); index++) {
 SanHost host = small.hosts().get(index);
-systems().getLast().putOn(host, small.lab().paths().host(host.name()), systems().get(index));
+systems().getLast().putOn(host, small.lab().paths().host(host.name()), systems().get(index), client);
 host.storeWatchdog();
 }
 PausedSmallCluster first = PausedSmallCluster.onNfs(small, terminal);
