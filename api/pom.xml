@@ -5,10 +5,13 @@
   <parent><groupId>io.holdfast</groupId><artifactId>holdfast</artifactId><version>0.4.0</version></parent>
   <artifactId>holdfast-api</artifactId>
   <properties>
+    <lucene.version>10.6.0</lucene.version>
     <snakeyaml.version>2.7</snakeyaml.version>
   </properties>
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
+    <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
     <!-- Only the generator reads YAML. -->
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-testkit</artifactId></dependency>

@@ -8,12 +8,17 @@
     <msgpack.version>0.9.12</msgpack.version>
   </properties>
   <dependencies>
-    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId></dependency>
+    <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId>
+      <exclusions>
+        <exclusion><groupId>org.apache.lucene</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <!-- Only for its REST client. -->
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-cli</artifactId>
       <exclusions>
         <exclusion><groupId>info.picocli</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.commonmark</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>org.apache.lucene</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

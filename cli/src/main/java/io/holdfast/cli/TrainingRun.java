@@ -37,7 +37,8 @@ final class TrainingRun {
             "--help",
             "help",
             "help alarms",
-            "help affinity");
+            // No full-text search: every command would load Lucene's classes with the cache.
+            "help alarm-vm-down");
 
     private TrainingRun() {}
 

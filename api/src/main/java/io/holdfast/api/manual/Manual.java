@@ -28,6 +28,7 @@ public final class Manual {
 
     private final Path folder;
     private final Map<String, Page> read = new ConcurrentHashMap<>();
+    private final Map<String, TextIndex> textIndexes = new ConcurrentHashMap<>();
 
     /** A row of the index, below the heading {@code group}. */
     public record Listed(String path, String purpose, String group) {
@@ -80,6 +81,11 @@ public final class Manual {
             return Optional.of(english);
         }
         return Optional.of(read.computeIfAbsent(chinese, _ -> english.translated(chinese, text(chinese))));
+    }
+
+    /** Made at the first question in this language, so that no program starts later for it. */
+    TextIndex textIndex(String language) {
+        return textIndexes.computeIfAbsent(language, _ -> new TextIndex(Passage.of(this, language)));
     }
 
     /** Where the translation of an English file belongs. */

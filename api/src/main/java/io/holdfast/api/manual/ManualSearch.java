@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One search of the manual. A term of the trade comes first, then a page or an entry of that name, then headings and
- * text. English words also find the Chinese pages.
+ * One search of the manual. A term of the trade comes first, then a page or an entry of that name, then what the
+ * full-text index finds. Words of either language find the pages of both.
  */
 public final class ManualSearch {
     /** Its rows name the terms of the trade in both languages, and end in a link to their section. */
@@ -23,16 +22,13 @@ public final class ManualSearch {
     private static final int PAGE = 95;
     private static final int ENTRY = 90;
     private static final int BEGINNING_OF_TERM = 80;
-    private static final int BEGINNING_OF_PAGE = 70;
-    private static final int HEADING = 50;
-    private static final int BEGINNING_OF_ENTRY = 35;
     private static final int TEXT = 20;
-    /** What pages for developers lose. */
-    private static final int ASIDE = 40;
+    private static final int FOR_DEVELOPERS = 10;
 
+    private static final int SHORTEST_BEGINNING = 5;
     private static final int LONGEST_QUESTION = 200;
     private static final int EXCERPT = 180;
-    private static final Pattern LINK = Pattern.compile("]\\(([^)]+)\\)");
+    private static final Pattern CODE = Pattern.compile("alarm-.+|[a-z]+[.A-Z]\\S+");
     private static final Pattern CHINESE = Pattern.compile("\\p{IsHan}");
 
     /**
@@ -46,7 +42,7 @@ public final class ManualSearch {
 
         /** The manual explains this very word here. */
         public boolean isExact() {
-            return score >= ENTRY - ASIDE && !entry.isEmpty();
+            return score != TEXT && !entry.isEmpty();
         }
 
         public boolean isTerm() {
@@ -57,38 +53,52 @@ public final class ManualSearch {
     private final Manual manual;
     private final String language;
     private final String asked;
-    private final List<String> words;
-    /** One or two letters begin too many words; they must be a whole name. */
-    private final boolean isShort;
 
     public ManualSearch(Manual manual, String question, String language) {
         this.manual = manual;
         this.language = language;
         String cut = question.substring(0, Math.min(question.length(), LONGEST_QUESTION));
-        this.words = Stream.of(cut.toLowerCase(Locale.ROOT).split("[\\s\u3000]+"))
-                .filter(word -> !word.isEmpty())
-                .toList();
-        this.asked = String.join(" ", words);
-        this.isShort = asked.length() < 3 && !CHINESE.matcher(asked).find();
+        this.asked =
+                cut.toLowerCase(Locale.ROOT).replaceAll("[\\s\u3000]+", " ").strip();
     }
 
     /** The best first, and each place once. */
     public List<Hit> hits(int most) {
-        if (words.isEmpty()) {
+        if (asked.isEmpty()) {
             return List.of();
         }
-        List<Hit> hits = terms();
+        List<Hit> hits = rowsOfTerms();
         for (Manual.Listed listed : manual.index("en")) {
             if (!listed.path().equals(TERMS) || hits.stream().noneMatch(Hit::isTerm)) {
-                manual.page(listed.path(), "en").ifPresent(english -> search(listed, english, hits));
+                manual.page(listed.path(), "en").ifPresent(english -> addNamed(listed, english, hits));
             }
         }
+        // The code of an alarm or a setting has one answer, and its parts would only find noise.
+        if (hits.stream()
+                .noneMatch(
+                        hit -> hit.score() == ENTRY && CODE.matcher(hit.title()).matches())) {
+            index().search(asked).stream()
+                    .limit(most)
+                    .flatMap(passage -> manual.page(passage.path(), language).map(page -> hit(page, passage)).stream())
+                    .forEach(hits::add);
+        }
+        return best(hits).limit(most).toList();
+    }
+
+    /** The sections of exactly this term of the trade. They are found without building the index. */
+    public List<Hit> terms() {
+        return best(rowsOfTerms()).filter(Hit::isTerm).toList();
+    }
+
+    private static Stream<Hit> best(List<Hit> hits) {
         Set<String> seen = new HashSet<>();
         return hits.stream()
                 .sorted(Comparator.comparingInt(Hit::score).reversed())
-                .filter(hit -> seen.add(hit.path()))
-                .limit(most)
-                .toList();
+                .filter(hit -> seen.add(hit.path()));
+    }
+
+    private TextIndex index() {
+        return manual.textIndex(CHINESE.matcher(asked).find() ? "zh" : "en");
     }
 
     /** Some words of the place, around what was asked for. */
@@ -97,15 +107,21 @@ public final class ManualSearch {
                 ? hit.page().text()
                 : hit.page().part(hit.anchor()).orElse("");
         String text = Page.plain(part.replaceFirst("^\\|.*\n.*\n", "").replaceAll("(?m)^#+ .*", ""));
-        int found = text.toLowerCase(Locale.ROOT).indexOf(words.getFirst());
-        int from = hit.score() >= BEGINNING_OF_ENTRY ? 0 : Math.clamp(found - EXCERPT / 3L, 0, text.length());
+        int found = hit.score() != TEXT
+                ? 0
+                : index().spellings(asked).stream()
+                        .mapToInt(text.toLowerCase(Locale.ROOT)::indexOf)
+                        .filter(at -> at >= 0)
+                        .findFirst()
+                        .orElse(0);
+        int from = Math.clamp(found - EXCERPT / 3L, 0, text.length());
         int blank = text.indexOf(' ', from);
         from = from > 0 && blank >= 0 && blank < found ? blank + 1 : from;
         int to = Math.min(text.length(), from + EXCERPT);
         return (from > 0 ? "…" : "") + text.substring(from, to) + (to < text.length() ? "…" : "");
     }
 
-    private List<Hit> terms() {
+    private List<Hit> rowsOfTerms() {
         List<Hit> hits = new ArrayList<>();
         for (Page terms : Stream.of(language, "en")
                 .flatMap(each -> manual.page(TERMS, each).stream())
@@ -113,11 +129,7 @@ public final class ManualSearch {
             for (Page.Entry row : terms.entries()) {
                 boolean exact = row.names().stream().anyMatch(this::isAsked);
                 if (exact || row.names().stream().anyMatch(this::isBegun)) {
-                    LINK.matcher(row.text())
-                            .results()
-                            .reduce((_, last) -> last)
-                            .map((MatchResult link) -> link.group(1))
-                            .flatMap(terms::target)
+                    terms.target(row)
                             .flatMap(target -> at(target, exact ? row.text() : "", exact ? TERM : BEGINNING_OF_TERM))
                             .ifPresent(hits::add);
                 }
@@ -139,23 +151,29 @@ public final class ManualSearch {
         return new Hit(page, section.level() == 1 ? "" : section.anchor(), section.title(), entry, score);
     }
 
-    private void search(Manual.Listed listed, Page english, List<Hit> hits) {
+    private static Hit hit(Page page, Passage passage) {
+        return page.entries().stream()
+                .filter(entry ->
+                        entry.section() == passage.section() && entry.names().contains(passage.entry()))
+                .findFirst()
+                .map(entry -> hit(page, entry, passage.entry(), TEXT))
+                .orElseGet(() -> hit(page, page.sections().get(passage.section()), "", TEXT));
+    }
+
+    private void addNamed(Manual.Listed listed, Page english, List<Hit> hits) {
         Page shown = manual.page(listed.path(), language).orElse(english);
-        int aside = listed.path().startsWith("development/") ? ASIDE : 0;
+        boolean aside = listed.path().startsWith("development/");
         // Chinese words are found whatever the reader's language is.
         Page chinese =
                 CHINESE.matcher(asked).find() ? manual.page(listed.path(), "zh").orElse(english) : shown;
         for (Page page : chinese.isTranslation() ? List.of(chinese, english) : List.of(english)) {
-            for (int index = 0; index < page.sections().size(); index++) {
-                int score = score(page.sections().get(index), listed.name());
-                if (score > 0) {
-                    hits.add(hit(shown, shown.sections().get(index), "", score - aside));
-                }
+            if (!shown.sections().isEmpty() && (isAsked(listed.name()) || isAsked(page.title()))) {
+                hits.add(hit(shown, shown.sections().getFirst(), "", aside ? TEXT : PAGE));
             }
             for (Page.Entry entry : page.entries()) {
                 for (String name : entry.names()) {
-                    if (isAsked(name) || isBegun(name)) {
-                        hits.add(hit(shown, entry, name, (isAsked(name) ? ENTRY : BEGINNING_OF_ENTRY) - aside));
+                    if (isAsked(name)) {
+                        hits.add(hit(shown, entry, name, aside ? FOR_DEVELOPERS : ENTRY));
                     }
                 }
             }
@@ -174,50 +192,17 @@ public final class ManualSearch {
         return new Hit(shown, anchor, name, text, score);
     }
 
-    private int score(Page.Section section, String pageName) {
-        boolean isTop = section.level() == 1;
-        if (isTop && (isAsked(pageName) || isAsked(section.title()))) {
-            return PAGE;
-        }
-        if (isShort) {
-            return 0;
-        }
-        if (isTop && (isBegun(pageName) || isBegun(section.title()))) {
-            return BEGINNING_OF_PAGE;
-        }
-        int fewest = Integer.MAX_VALUE;
-        for (int word = 0; word < words.size() && fewest > 0; word++) {
-            fewest = Math.min(fewest, count(section.lowerCase(), words.get(word)));
-        }
-        if (fewest == 0) {
-            return 0;
-        }
-        String title = section.title().toLowerCase(Locale.ROOT);
-        boolean inHeading = words.stream().allMatch(word -> count(title, word) > 0);
-        boolean asTyped = words.size() > 1 && section.lowerCase().contains(asked);
-        return (inHeading ? HEADING : TEXT) + Math.min(fewest, 6) + (asTyped ? 8 : 0);
-    }
-
     /** Singular and plural are one name. */
     private boolean isAsked(String name) {
         return name.equalsIgnoreCase(asked)
-                || (!isShort && (name.equalsIgnoreCase(asked + "s") || asked.equalsIgnoreCase(name + "s")));
+                || (asked.length() > 2 && (name.equalsIgnoreCase(asked + "s") || asked.equalsIgnoreCase(name + "s")));
     }
 
+    /** The question ends in the middle of a word of this name. */
     private boolean isBegun(String name) {
-        return !isShort && count(name.toLowerCase(Locale.ROOT), asked) > 0;
-    }
-
-    /** How many words begin so. Chinese does not show where a word begins. */
-    private static int count(String text, String word) {
-        int count = 0;
-        for (int at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
-            count += at > 0 && isLatin(word.charAt(0)) && isLatin(text.charAt(at - 1)) ? 0 : 1;
-        }
-        return count;
-    }
-
-    private static boolean isLatin(char letter) {
-        return letter < 128 && Character.isLetterOrDigit(letter);
+        return asked.length() >= SHORTEST_BEGINNING
+                && name.length() > asked.length()
+                && name.regionMatches(true, 0, asked, 0, asked.length())
+                && Character.isLetter(name.charAt(asked.length()));
     }
 }

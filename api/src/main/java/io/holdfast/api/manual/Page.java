@@ -32,9 +32,8 @@ public record Page(
      * A heading and what follows it, up to the next heading of any level.
      *
      * @param line of the heading in the page's text, from 0
-     * @param lowerCase its text, for the search
      */
-    public record Section(String anchor, String title, int level, int line, String text, String lowerCase) {}
+    public record Section(String anchor, String title, int level, int line, String text) {}
 
     /**
      * What explains an alarm, a setting or a word: a paragraph that begins in bold, or a row of a table.
@@ -94,6 +93,13 @@ public record Page(
         return Manual.pathOf(other).map(found -> found + link.substring(hash));
     }
 
+    /** Where the last link of a row leads. */
+    Optional<String> target(Entry row) {
+        int from = row.text().lastIndexOf("](");
+        int to = row.text().indexOf(')', from);
+        return from < 0 || to < 0 ? Optional.empty() : target(row.text().substring(from + 2, to));
+    }
+
     /** As GitHub makes it, so that the links in the pages work there too. */
     public static String anchor(String words) {
         return NOT_IN_ANCHOR
@@ -149,7 +155,7 @@ public record Page(
                     : anchor(title) + (earlier == 0 ? "" : "-" + earlier);
             int end = index + 1 < headings.size() ? headings.get(index + 1) : lines.size();
             String text = String.join("\n", lines.subList(line, end));
-            sections.add(new Section(anchor, title, level, line, text, text.toLowerCase(Locale.ROOT)));
+            sections.add(new Section(anchor, title, level, line, text));
         }
         return sections;
     }

@@ -48,7 +48,7 @@ public final class ManualText {
 
     /** Whether the trade has this term. */
     public boolean isTerm(String topic) {
-        return hits(topic).stream().anyMatch(Hit::isTerm);
+        return !terms(topic).isEmpty();
     }
 
     /** The page or {@code page#section} of this name, or else what the search finds; empty: nothing. */
@@ -68,8 +68,7 @@ public final class ManualText {
                     .ifPresent(text -> add(page, text, lines));
             if (parts.length == 1) {
                 // "console" is a page, and a term for something else.
-                List<Hit> terms = hits(topic).stream().filter(Hit::isTerm).toList();
-                lines.addAll(places(terms.stream()
+                lines.addAll(places(terms(topic).stream()
                         .filter(hit -> !hit.page().path().equals(path))
                         .toList()));
             }
@@ -108,6 +107,10 @@ public final class ManualText {
         List<String> lines = new ArrayList<>(List.of(""));
         lines.addAll(table.lines(terminal.colour()));
         return lines;
+    }
+
+    private List<Hit> terms(String topic) {
+        return new ManualSearch(manual, topic, words.language()).terms();
     }
 
     private List<Hit> hits(String topic) {
