@@ -21,7 +21,7 @@ record HostSystem(Programs programs, String release) {
     private static final String CPU = "cpu=max,la57=off,erms=off,fsrm=off";
 
     /** A host needs a whole core, also on a busy machine. */
-    private static final String PRIORITY = "nice=-10";
+    static final String PRIORITY = "nice=-10";
 
     /** @throws LabException when the lab does not know that release */
     static HostSystem named(Programs programs, String release) {

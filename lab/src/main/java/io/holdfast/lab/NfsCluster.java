@@ -9,20 +9,23 @@ import java.util.List;
 import java.util.HashMap;
 import java.nio.file.Path;
 /**
-* Two Debian 13 hosts that park their guests on NFS 3, each with a {@link CountingGuest}. The first one has the kernel of
+* Two Debian 13 hosts that park their guests on NFS 3, and two {@link CountingGuest}s that begin on one of them. The first host has the kernel of
 * Debian 12. User-Mode Linux won't do, because it can't reset a connection of its kernel.
 */
 record NfsCluster(PausedSmallCluster first, NfsServer server, CountingGuest neighbour) implements PausedCluster {
 private static final String NEIGHBOUR = "neighbour";
 
-/** Orders 256 more clusters of each guest, through the server's cache. */
+/** So many clusters does each guest fill for a fault. */
+private static final int CLUSTERS = 32;
+
+/** Writes that order through the server's cache. It is one byte, so it lasts for seven faults. */
 private static final String FILL = """
         for disk in /export/vms/upload*; do
-          at=$(($(grep -aboF -m 1 '!TNUOCFH' $disk | head -n 1 | cut -d: -f1) + 513))
-          next=$(($(od -An -tu1 -j $at -N 1 $disk) + 1))
-          [ $next -gt 3 ] || printf "\\\\$next" | dd of=$disk bs=1 seek=$at conv=notrunc status=none
+          at=$(($(grep -aboF -m 1 '!TNUOCFH' $disk | head -n 1 | cut -d: -f1) + 512))
+          next=$(($(od -An -tu1 -j $at -N 1 $disk) + %d))
+          [ $next -gt 255 ] || printf "\\\\$(printf %%o $next)" | dd of=$disk bs=1 seek=$at conv=notrunc status=none
         done
-        """;
+        """.formatted(CLUSTERS);
 
 /** Exit code 3 tells of leaked clusters, which any crash leaves. */
 private static final String CHECK = "for disk in /export/vms/upload*; do qemu-img check -U $disk || [ $? = 3 ]; done";
@@ -55,7 +58,7 @@ try (Progress progress = new Progress(terminal)) {
 Path disk = CountingGuest.disk(small.lab().paths().root());
 Cluster.step(progress, "second guest", _ -> {
 small.addGuest(NEIGHBOUR, "upload2", "nfs", disk);
-small.lab().client().post("/vms/" + NEIGHBOUR + "/actions/start", Map.of());
+small.lab().client().post("/vms/" + NEIGHBOUR + "/actions/start", Map.of("host", small.lab().client().vm(SmallCluster.VM).host().name()));
 small.cluster().awaitState(NEIGHBOUR, "running");
 return "runs";
 });
@@ -67,6 +70,14 @@ return new NfsCluster(first, first.server(), neighbour);
 first.close();
 throw e;
 }
+}
+
+/** An emulated host needs 2 s of the watchdog's 3 s to park a guest, and a slower machine more. */
+NfsCluster withTimeToPark() {
+if (Accelerator.forKvmHosts(Path.of("/")) == Accelerator.TCG) {
+lab().client().patch("/clusters/" + Cluster.CLUSTER, Map.of("lease", Map.of("profile", "standard")));
+}
+return this;
 }
 
 @Override
@@ -116,7 +127,7 @@ public void mend() {
 first.mend();
 for (CountingGuest guest : List.of(first.guest(), neighbour)) {
 int before = guest.count();
-first.small().until(() -> guest.count() > before + 1 && guest.filled() % 256 == 0, "a guest does not fill its disk");
+first.small().until(() -> guest.count() > before + 1 && guest.filled() % CLUSTERS == 0, "a guest does not fill its disk");
 }
 LabHost.write(lab().paths().log().resolve("qcow2-check.log"), server.run(CHECK));
 }

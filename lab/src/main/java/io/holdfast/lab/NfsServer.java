@@ -35,7 +35,7 @@ final class NfsServer implements AutoCloseable {
         Shell.run("mkfs.ext4", "-q", "-O", "bigalloc", "-C", "65536", disk.toString(), size);
         fabric.plugTap(PORT, Network.STORAGE);
         String card = Network.STORAGE.port(PORT) + "," + Network.STORAGE.mac(ADDRESS);
-        vm = new SmallVm(programs, List.of("384", card, "if=virtio,format=raw,file=" + disk));
+        vm = new SmallVm(programs, List.of("384", HostSystem.PRIORITY, card, "if=virtio,format=raw,file=" + disk));
     }
 
     /** Downloads and unpacks the packages, once. The lab itself has no network for that. */

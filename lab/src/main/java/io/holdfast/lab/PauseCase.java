@@ -69,8 +69,8 @@ NFS_ON_DEBIAN_13
             new PauseCase("storage-5min-nfs", Place.NFS, Away.STORAGE, 300),
             new PauseCase("one-host-3s-nfs", Place.NFS, Away.ONE_HOST, 3),
             new PauseCase("one-host-12s-nfs", Place.NFS, Away.ONE_HOST, 12),
-new PauseCase("both-5min-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_NETWORKS, 300),
-new PauseCase("one-leaves-nfs", Place.NFS_ON_DEBIAN_13, Away.ONE_HOST_UNTIL_ONE_LEAVES, 0));
+new PauseCase("one-leaves-nfs", Place.NFS_ON_DEBIAN_13, Away.ONE_HOST_UNTIL_ONE_LEAVES, 0),
+new PauseCase("both-5min-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_NETWORKS, 300));
 
     /** The longer pauses of one host show all that these do. */
     private static final List<PauseCase> ONLY_BY_NAME = List.of(

@@ -111,7 +111,7 @@ return Instance.launch(keep, place == PauseCase.Place.PAIR);
             case CEPH -> new PausedLab(Session.begin(options.on(LabOptions.Storage.CEPH), terminal));
             case SAN -> PausedSmallCluster.onSan(terminal);
             case NFS -> PausedSmallCluster.onNfsWithBmcs(terminal);
-case NFS_ON_DEBIAN_13 -> NfsCluster.build(terminal);
+case NFS_ON_DEBIAN_13 -> NfsCluster.build(terminal).withTimeToPark();
         };
     }
 

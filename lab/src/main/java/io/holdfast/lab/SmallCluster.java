@@ -17,6 +17,7 @@ final class SmallCluster implements AutoCloseable {
     private final Cluster cluster;
     private final ManagerClient api;
     private final List<SanHost> hosts;
+private final long startMillis;
 
     /**
      * @param storage how a host reaches its storage: {@code iscsi}, {@code nfs} or {@link SanHost#KVM}
@@ -30,6 +31,7 @@ final class SmallCluster implements AutoCloseable {
     SmallCluster(String storage, boolean resets, int luns) {
         lab = new Lab(new LabOptions(2, luns, false, LabOptions.DEFAULT_PROFILE));
         cluster = new Cluster(lab);
+startMillis = storage.equals(SanHost.KVM) ? LIMIT_MILLIS : 60_000;
         api = lab.client();
         lab.buildWithoutHosts();
         hosts = List.of(new SanHost(1, lab, storage, resets), new SanHost(2, lab, storage, resets));
@@ -49,7 +51,7 @@ final class SmallCluster implements AutoCloseable {
 
     String addHosts() {
         // A QEMU needs many seconds to start on an emulated host.
-        api.patch("/clusters/" + Cluster.CLUSTER, Map.of("startTimeoutMillis", 60_000));
+        api.patch("/clusters/" + Cluster.CLUSTER, Map.of("startTimeoutMillis", startMillis));
         for (SanHost host : hosts) {
             api.post("/hosts", Map.of("name", host.name(), "address", host.address(Network.MANAGEMENT)));
             host.enrol(cluster.enrolment(host.name(), Map.of()));

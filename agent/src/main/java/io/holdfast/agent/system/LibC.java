@@ -41,6 +41,9 @@ public static final int ESRCH = 3;
     public static final int ENOSPC = 28;
     public static final int EDQUOT = 122;
 
+/** The kernel's own, which the C library has no text for. A cancelled NFS request fails with it. */
+public static final int ERESTARTSYS = 512;
+
     private static final int CLOCK_BOOTTIME = 7;
     private static final int MNT_FORCE = 1;
 private static final long UTIME_NOW = (1L << 30) - 1;
@@ -59,7 +62,7 @@ private static final int SOL_SOCKET = 1;
         private final int errno;
 
         NativeException(String what, int errno) {
-            super(what + ": " + errorText(errno));
+            super(what + ": " + (errno == ERESTARTSYS ? "cancelled, because the server does not answer" : errorText(errno)));
             this.errno = errno;
         }
 

@@ -23,10 +23,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 public final class FileWrites {
 private static final int EIO = 5;
 private static final int ESTALE = 116;
-private static final int ERESTARTSYS = 512;
+
 
 /** Any other error may be a refusal that came before the wait. */
-private static final Set<Integer> AFTER_THE_WAIT = Set.of(ERESTARTSYS, EIO, ESTALE, LibC.ENOSPC, LibC.EDQUOT);
+private static final Set<Integer> AFTER_THE_WAIT = Set.of(LibC.ERESTARTSYS, EIO, ESTALE, LibC.ENOSPC, LibC.EDQUOT);
 
 private static final Pattern NO_DISK = Pattern.compile("/(dev/|proc/|sys/|memfd:)");
 

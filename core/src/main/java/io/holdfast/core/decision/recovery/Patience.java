@@ -100,9 +100,13 @@ public final class Patience {
 
     /** For a plane that has been away since this instant, on a host that still reports. 0: it never worked. */
     public static boolean over(StepDraft turn, long sinceNanos, long waitMillis) {
-        return turn.nanos() - sinceNanos >= MILLI * waitMillis
-                && settled(turn, comebacks(turn, sinceNanos, sinceNanos));
-    }
+return over(turn, sinceNanos, waitMillis, 0);
+}
+
+/** The same for a plane that may notice the end of a common outage so much later than the others. */
+static boolean over(StepDraft turn, long sinceNanos, long waitMillis, long lateMillis) {
+return turn.nanos() - sinceNanos >= MILLI * waitMillis && settled(turn, comebacks(turn, sinceNanos, sinceNanos), lateMillis);
+}
 
     /** For a guest of this host that has lost its lease. */
     public boolean over(Vm vm) {
@@ -215,7 +219,7 @@ public final class Patience {
                 turn,
                 siteIsSilent() || (mayServeCeph() && alone())
                         ? backs.filter(back -> !pausedWithIt(back) || turn.nanos() - back.backNanos() < LINK_NANOS)
-                        : backs);
+                        : backs, 0);
     }
 
     /** A lease that was lost meanwhile no longer tells when its pause began. */
@@ -243,11 +247,11 @@ public final class Patience {
      * failed much later has another cause, and does not count: so neither a flapping host nor the noise of a large
      * cluster holds a failover up.
      */
-    private static boolean settled(StepDraft turn, Stream<Comeback> comebacks) {
+    private static boolean settled(StepDraft turn, Stream<Comeback> comebacks, long lateMillis) {
         long wait = Math.max(MILLI * turn.settings().storageWaitMillis(), together(turn));
         long[] backs = comebacks.mapToLong(Comeback::backNanos).sorted().toArray();
         long restless = turn.nanos() + 1;
-        for (int at = backs.length - 1; at >= 0 && restless - backs[at] <= wait; at--) {
+        for (int at = backs.length - 1; at >= 0 && restless - backs[at] <= wait + MILLI * lateMillis; at--) {
             restless = backs[at];
         }
         return restless > turn.nanos() || turn.nanos() - restless >= ClusterSettings.MOST_STORAGE_WAITS * wait;
