@@ -110,6 +110,9 @@ abstract class BackupRig {
         return null;
     }
 
+    /** The host is there, and its datastore is still blank. */
+    void beforeAgent() throws Exception {}
+
     /** Makes host 1 or 2 the one that is spoken to. */
     final void startHost(int number) throws Exception {
         String suffix = network == null ? "" : "-" + number;
@@ -133,6 +136,7 @@ abstract class BackupRig {
                         .addDatastores(datastore())
                         .build());
         host = new TestHost(directory.resolve("host" + suffix), manager.port(), network, number);
+        beforeAgent();
         Path tools = Files.createDirectories(directory.resolve("agent" + suffix + "/bin"));
         for (String tool : List.of("restic", "virsh")) {
             Files.copy(Path.of("src/test/resources/backup-tools", tool), tools.resolve(tool));

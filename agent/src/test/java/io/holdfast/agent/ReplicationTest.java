@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.system.Program;
-import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Disk;
@@ -21,61 +20,27 @@ import io.holdfast.protocol.agent.MirrorDisk;
 import io.holdfast.protocol.agent.MirrorStatus;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.PlugDevice;
-import io.holdfast.protocol.agent.ReceiveReplica;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.ReplicaWork;
-import io.holdfast.protocol.agent.Replicate;
-import io.holdfast.protocol.agent.ReplicationStatus;
 import io.holdfast.protocol.agent.SenderStatus;
-import io.holdfast.protocol.agent.Sending;
 import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.StartVm;
-import io.holdfast.protocol.agent.StopVm;
 import io.holdfast.protocol.agent.UnplugDevice;
-import io.holdfast.protocol.agent.VirtualMachine;
-import io.holdfast.protocol.agent.VmState;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One real agent plays both sites: it sends a VM of real QEMU to a replica, by way of its own port. */
-class ReplicationTest extends BackupRig {
-    private static final String REPLICA = "6f9619ff-8b86-4d01-b42d-00c04fc964cc";
+class ReplicationTest extends ReplicationRig {
     private static final String SPOOLS = "/var/lib/libvirt/qemu/domain-*";
     private static final int BLOCKS = 2000;
-
-    private final Replicate.Builder order = Replicate.newBuilder();
-    private long replicaRun;
-    private String replicaSuffix = "";
-
-    @BeforeEach
-    void aBlankReplica() throws Exception {
-        replicaSuffix = "";
-        shell("for v in disk0:10G disk1:9M journal:16M firmware:8M; do qemu-img create -q -f qcow2 new-${v/:/ }; done");
-        TestAuthority keys = new TestAuthority(directory.resolve("sites"), "127.0.0.1", "site");
-        order.clear().addLinks(keys.link("agent", "manager")).addLinks(keys.link("manager", "agent"));
-        order.addReceivingsBuilder().setVmId(REPLICA).setPeer("agent");
-        receive(ReplicaWork.newBuilder().setHome(1));
-    }
-
-    @AfterEach
-    void replicationEnds() {
-        order.clear();
-        status();
-        stop(REPLICA, replicaRun, false);
-    }
 
     @Test
     void eachPointIsOneInstantOfAllDisksAlsoWhenItsProcessesAreKilled() throws Exception {
@@ -318,110 +283,6 @@ class ReplicationTest extends BackupRig {
         CommandResult result = manager.ask(command, SOON);
         assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
         return result;
-    }
-
-    private SenderStatus send(List<Disk> disks) {
-        Sending.Builder sending = order.addSendingsBuilder()
-                .setVmId(VM)
-                .setRun(run)
-                .addAllDisks(disks)
-                .setPeer("manager")
-                .setHome(1);
-        sending.setReplicaId(REPLICA).setIntervalMillis(200).setDefinition("abc");
-        SenderStatus before = status().getSenders(0);
-        sending.setReceiver("127.0.0.1:7423");
-        return before;
-    }
-
-    private ReplicationStatus status() {
-        return manager.ask(Command.newBuilder().setReplicate(order), SOON).getReplication();
-    }
-
-    /** Waits until the replica has applied a point that was cut after now. It has, when it takes the next one. */
-    private SenderStatus fresh() {
-        return after(after(System.currentTimeMillis()).getPoint().getCutWallMillis());
-    }
-
-    private SenderStatus after(long wallMillis) {
-        return await().atMost(SOON)
-                .until(() -> status().getSenders(0), sender -> sender.getPoint().getCutWallMillis() > wallMillis);
-    }
-
-    private ReplicaPoint hold(String holder) {
-        order.getReceivingsBuilder(0).putHolds(holder, "");
-        return await().atMost(SOON)
-                .until(
-                        () -> status().getReceivers(0).getKeptList().stream()
-                                .filter(point -> point.getHoldersList().contains(holder))
-                                .findAny(),
-                        Optional::isPresent)
-                .orElseThrow();
-    }
-
-    private void receive(ReplicaWork.Builder work) {
-        StartVm.Builder vm = StartVm.newBuilder()
-                .setVmId(REPLICA)
-                .setVmName("replica")
-                .setRun(++replicaRun)
-                .setOwnershipIndex(1);
-        vm.setCpuCores(1)
-                .setMemoryBytes(32L << 20)
-                .addGenerationsBuilder()
-                .setDatastoreId("nfs-1")
-                .setGeneration(generation());
-        for (String id : List.of("disk0", "disk1", "firmware", "journal")) {
-            vm.addDisks(disk(id, id.equals("firmware") ? DiskFormat.DISK_FIRMWARE : DiskFormat.DISK_QCOW2).toBuilder()
-                    .setVolume("new-" + id + replicaSuffix));
-        }
-        assertThat(manager.ask(
-                                Command.newBuilder()
-                                        .setReceiveReplica(ReceiveReplica.newBuilder()
-                                                .setVm(vm)
-                                                .setWork(work)),
-                                SOON)
-                        .getMessage())
-                .isEmpty();
-        reported(work.getSettle() ? VmState.VM_ENDED : VmState.VM_RUNNING);
-    }
-
-    private String settle(String point) {
-        stop(REPLICA, replicaRun, false);
-        receive(ReplicaWork.newBuilder().setHome(2).setSettle(true).setPoint(point));
-        return ended().getDetail();
-    }
-
-    private void stop(String vm, long itsRun, boolean force) {
-        StopVm.Builder stop =
-                StopVm.newBuilder().setVmId(vm).setRun(itsRun).setForce(force).setGraceMillis(3_600_000);
-        assertThat(manager.ask(Command.newBuilder().setStopVm(stop), SOON).getNothingRunning())
-                .isTrue();
-    }
-
-    private VirtualMachine ended() {
-        return reported(VmState.VM_ENDED);
-    }
-
-    private VirtualMachine reported(VmState state) {
-        Predicate<VirtualMachine> fits =
-                vm -> vm.getVmId().equals(REPLICA) && vm.getRun() == replicaRun && vm.getState() == state;
-        return manager
-                .awaitReport(
-                        state.name(),
-                        SOON,
-                        report -> report.getVmsList().stream().anyMatch(fits))
-                .getVmsList()
-                .stream()
-                .filter(fits)
-                .findAny()
-                .orElseThrow();
-    }
-
-    private String qemu(String question) throws Exception {
-        return host.run("virsh", "qemu-monitor-command", VM, question);
-    }
-
-    private void equal() throws Exception {
-        shell("qemu-img compare -qU disk0 new-disk0 && qemu-img compare -qU disk1 new-disk1");
     }
 
     /** Write n goes to disk n % 2, and follows the end of the one before. Each lap over the blocks has its number. */

@@ -31,9 +31,12 @@ import org.slf4j.LoggerFactory;
  */
 final class GuardedDisks implements ReplicaDisks, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedDisks.class);
+    private static final int CHEAP_LOOK_MILLIS = 100;
+    private static final int COSTLY_LOOK_MILLIS = 10_000;
 
     private final VmCommands.Parts parts;
     private final LocalRun run;
+    private final Map<String, SpaceFloor> floors;
     private final Map<String, Disk> disks = new LinkedHashMap<>();
     /** Where the QCOW2 on a thick volume ended when that was first asked. */
     private final Map<String, Long> imageEnds = new HashMap<>();
@@ -42,7 +45,9 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
     private StorageDaemon daemon = new StorageDaemon();
     private volatile String end = "its qemu-storage-daemon has ended";
 
-    GuardedDisks(VmCommands.Parts parts, LocalRun run, List<Disk> all) throws IOException {
+    GuardedDisks(VmCommands.Parts parts, LocalRun run, List<Disk> all, Map<String, SpaceFloor> floors)
+            throws IOException {
+        this.floors = floors;
         this.parts = parts;
         this.run = run;
         all.forEach(disk -> disks.put(disk.getDiskId(), disk));
@@ -187,6 +192,33 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
     }
 
     @Override
+    public long clusterBytes(String disk) throws IOException {
+        return qcow2(disk(disk)) ? Qcow2.clusterBytes(device(disk).sizeBytes()) : Batch.BLOCK;
+    }
+
+    @Override
+    public void requireRoom(Map<String, Long> bytesByDisk, boolean take) throws NoRoom {
+        Map<String, Long> sums = new HashMap<>();
+        bytesByDisk.forEach((id, bytes) -> sums.merge(disk(id).getDatastoreId(), bytes, Long::sum));
+        for (Disk disk : disks.values()) {
+            StorageDriver driver = driver(disk);
+            // A thick volume has its room already.
+            if (sums.remove(disk.getDatastoreId()) instanceof Long bytes
+                    && driver.abilities().allocation() != Abilities.Allocation.AT_CREATION
+                    && !floor(disk).allows(bytes, take, () -> driver.volumes().usage())) {
+                throw new NoRoom("the replica keeps its points, but takes no more: the datastore of " + disk.getVolume()
+                        + " must have 5 % and another " + Math.ceilDiv(bytes, 1 << 20)
+                        + " MiB free; enlarge it, or move or delete other volumes there");
+            }
+        }
+    }
+
+    private SpaceFloor floor(Disk disk) {
+        int millis = driver(disk).abilities().cheapUsage() ? CHEAP_LOOK_MILLIS : COSTLY_LOOK_MILLIS;
+        return floors.computeIfAbsent(disk.getDatastoreId(), _ -> new SpaceFloor(millis));
+    }
+
+    @Override
     public void takeSnapshot(String disk, String tag) throws IOException {
         if (rawFile(disk(disk))) {
             throw new IOException("disk " + disk + " is a raw file, which keeps no snapshot; make the replica anew");
@@ -208,9 +240,11 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
         }
         long needed = Math.max(imageEnds.getOrDefault(disk, 0L), written(disk))
                 + device(disk).sizeBytes();
-        extend(disk, needed);
+        if (driver(disk(disk)).volumes().usage().free() > 0) {
+            extend(disk, needed);
+        }
         if (VolumeGroup.deviceBytes(file(disk)) < needed) {
-            throw new IOException("the SAN has no room for another snapshot of disk " + disk);
+            throw new NoRoom("the SAN has no room for another snapshot of disk " + disk);
         }
     }
 

@@ -12,6 +12,7 @@ import io.holdfast.protocol.replica.FromReplica;
 import io.holdfast.protocol.replica.JournalRecord;
 import io.holdfast.protocol.replica.ToReplica;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
@@ -54,9 +55,9 @@ final class Receiver {
     }
 
     /** Returns when the run has ended. */
-    void live() {
+    void live(Map<String, SpaceFloor> floors) {
         RunEnds.Verdict verdict;
-        try (GuardedDisks disks = new GuardedDisks(parts, run, asked.getVm().getDisksList())) {
+        try (GuardedDisks disks = new GuardedDisks(parts, run, asked.getVm().getDisksList(), floors)) {
             // The next agent then reports the end at once, and does not wait for libvirt to start something.
             parts.journal().enter(run.vmId(), run.run(), RunJournal.Phase.RUNNING);
             disks.open();

@@ -14,6 +14,7 @@ import io.holdfast.protocol.replica.PointMade;
 import io.holdfast.protocol.replica.ReplicaState;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -32,6 +33,8 @@ final class Replica {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
     /** These words reach the manager within a line of text. */
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]{0,128}");
+    /** A sender's time counts only so near to the receiver's. People choose a clean point by its time. */
+    private static final long CLOCK_TOLERANCE_MILLIS = 5000;
 
     private final ReplicaDisks disks;
     private final Journal journal;
@@ -40,10 +43,15 @@ final class Replica {
     private Offer offer = Offer.getDefaultInstance();
     private long offeredMillis;
     private @Nullable Opening opening;
+    /** Of the opened transfer. */
+    private Growth growth;
+    /** The room that a transfer has lacked. No round begins without it, so that the sender makes no cuts in vain. */
+    private Map<String, Long> lacking = Map.of();
 
     Replica(ReplicaDisks disks, ReplicaWork work, LongSupplier wallMillis) throws IOException {
         this.disks = disks;
         this.wallMillis = wallMillis;
+        growth = new Growth(disks);
         journal = new Journal(disks);
         kept = new KeptPoints(disks, journal);
         JournalRecord.Builder next = journal.load() ? journal.record().toBuilder() : first(work);
@@ -51,7 +59,7 @@ final class Replica {
             throw new IOException("the replica belongs to home " + next.getHome() + ", not to " + work.getHome());
         }
         if (next.hasPending() && !journal.intact()) {
-            fallBack(next);
+            fallBack(next, "is damaged in its journal");
         }
         forgetFormerVolumes(next);
         if (work.getSettle() && !has(next, work.getPoint())) {
@@ -81,11 +89,12 @@ final class Replica {
         return first;
     }
 
-    /** A part of the damaged point may have been applied. */
-    private static void fallBack(JournalRecord.Builder next) {
+    /** A part of the newest point may have been applied. */
+    private static void fallBack(JournalRecord.Builder next, String why) {
         LOG.error(
-                "point {} is damaged in its journal; the replica goes back to its last kept one",
-                next.getPoint().getId());
+                "point {} {}; the replica goes back to its last kept one",
+                next.getPoint().getId(),
+                why);
         next.clearPending().clearWhole().clearDisks().clearPoint();
         if (next.getKeptCount() > 0) {
             ReplicaPoint last = next.getKeptList().getLast().getPoint();
@@ -150,6 +159,7 @@ final class Replica {
             throw new IOException("run " + next.getRun() + " of the VM is over");
         }
         opening = null;
+        requireRoom(lacking, false);
         applyPending();
         offer = next;
         offeredMillis = wallMillis.getAsLong();
@@ -196,6 +206,7 @@ final class Replica {
             journal.store(with(next.getDisksList()).setWhole(false));
         }
         journal.beginPoint();
+        growth = new Growth(disks);
         opening = next;
     }
 
@@ -239,10 +250,25 @@ final class Replica {
             }
         }
         if (opened().getDirect()) {
-            write(batch, ids);
+            writeAboveFloor(batch, ids);
         } else {
+            requireRoom(Map.of(ReplicaDisks.JOURNAL, (long) batch.length()), true);
+            growth.add(batch, ids);
             journal.stage(batch);
         }
+    }
+
+    private void requireRoom(Map<String, Long> bytes, boolean take) throws NoRoom {
+        lacking = bytes;
+        disks.requireRoom(bytes, take);
+        lacking = Map.of();
+    }
+
+    private void writeAboveFloor(Batch batch, List<String> ids) throws IOException {
+        Growth its = new Growth(disks);
+        its.add(batch, ids);
+        requireRoom(its.bytes(), true);
+        write(batch, ids);
     }
 
     private void write(Batch batch, List<String> ids) throws IOException {
@@ -298,11 +324,14 @@ final class Replica {
                 || !ids.equals(ids(made.getDisksList()))) {
             throw new IOException("the point is malformed");
         }
+        requireOwnId(told.getId());
+        // A point that is acknowledged must be able to start.
+        requireRoom(growth.bytes(), false);
         JournalRecord.Builder next = fromSender().setWhole(true);
         next.setCutWallMillis(cutMillis(made)).clearDisks().addAllDisks(made.getDisksList());
         next.setPoint(ReplicaPoint.newBuilder()
                 .setId(told.getId())
-                .setCutWallMillis(told.getCutWallMillis())
+                .setCutWallMillis(believedMillis(made))
                 .setDefinition(told.getDefinition())
                 .setHome(offer.getHome())
                 .setRun(offer.getRun())
@@ -317,24 +346,42 @@ final class Replica {
         journal.store(next);
     }
 
+    /** Other data under the id of a clean point would start in its place. */
+    private void requireOwnId(String id) throws IOException {
+        boolean same = record().getWhole() && growth.bytes().isEmpty();
+        if (id.equals(record().getPoint().getId()) ? !same : kept.find(id).isPresent()) {
+            throw new IOException("the replica has another point " + id);
+        }
+    }
+
     void unchanged(PointMade made) throws IOException {
         if (!record().getWhole()
                 || !made.getPoint().getId().equals(record().getPoint().getId())) {
             throw new IOException("the replica has another point");
         }
         JournalRecord.Builder next = record().toBuilder().setCutWallMillis(cutMillis(made));
-        next.getPointBuilder().setCutWallMillis(made.getPoint().getCutWallMillis());
+        next.getPointBuilder().setCutWallMillis(believedMillis(made));
         journal.remember(next);
     }
 
     private long cutMillis(PointMade made) {
-        return Math.min(wallMillis.getAsLong(), offeredMillis + made.getAfterMillis());
+        return offeredMillis + Math.min(wallMillis.getAsLong() - offeredMillis, Math.max(0, made.getAfterMillis()));
+    }
+
+    private long believedMillis(PointMade made) {
+        long own = cutMillis(made);
+        return Math.clamp(
+                made.getPoint().getCutWallMillis(), own - CLOCK_TOLERANCE_MILLIS, own + CLOCK_TOLERANCE_MILLIS);
     }
 
     void applyPending() throws IOException {
+        applyPending(true);
+    }
+
+    private void applyPending(boolean aboveFloor) throws IOException {
         if (record().hasPending()) {
             List<String> ids = record().getPending().getDiskIdsList();
-            journal.eachPending(batch -> write(batch, ids));
+            journal.eachPending(aboveFloor ? batch -> writeAboveFloor(batch, ids) : batch -> write(batch, ids));
             flush(ids);
             journal.store(record().toBuilder().clearPending());
         }
@@ -352,19 +399,22 @@ final class Replica {
 
     /** See ReplicaWork.settle in replication.proto. Gives the detail of the run's end. */
     String settle(ReplicaWork work) throws IOException {
-        applyPending();
+        String id = work.getPoint().isEmpty() ? record().getPoint().getId() : work.getPoint();
+        if (id.equals(record().getPoint().getId())) {
+            applyPending(false);
+        } else {
+            keepNewestIfItFits();
+        }
         ReplicaPoint point = record().getPoint();
-        String id = work.getPoint().isEmpty() ? point.getId() : work.getPoint();
         if (!record().getWhole() || !id.equals(point.getId())) {
             ReplicaPoint snapshot = kept.find(id).orElseThrow(() -> new IOException("point " + id + " is not kept"));
-            kept.keepNewest();
             journal.store(record().toBuilder().setWhole(false).clearDisks());
             kept.revertTo(snapshot);
             point = id.equals(point.getId())
                     ? point
                     : snapshot.toBuilder().clearTag().clearHolders().build();
         }
-        kept.deleteStale();
+        deleteStaleIfItFits();
         journal.store(atHome(record().toBuilder(), work.getHome())
                 .setPoint(point)
                 .setWhole(true)
@@ -377,6 +427,42 @@ final class Replica {
             detail.add(old.getTag() + "@" + old.getCutWallMillis() + "@" + disksOf(old));
         }
         return detail.toString();
+    }
+
+    /** A flood of writes must not stand in the way of the points before it. */
+    private void keepNewestIfItFits() throws IOException {
+        try {
+            applyPending();
+            kept.keepNewest();
+        } catch (IOException e) {
+            if (!(e instanceof NoRoom) && isAboveFloor()) {
+                throw e;
+            }
+            JournalRecord.Builder next = record().toBuilder();
+            fallBack(next, "has no room");
+            journal.store(next);
+        }
+    }
+
+    /** Even a deletion writes a new table. A forgotten snapshot is better than a VM that can't start. */
+    private void deleteStaleIfItFits() throws IOException {
+        try {
+            kept.deleteStale();
+        } catch (IOException e) {
+            if (isAboveFloor()) {
+                throw e;
+            }
+            LOG.warn("snapshots {} may stay in the volumes: {}", record().getStaleTagsList(), Problem.of(e));
+        }
+    }
+
+    private boolean isAboveFloor() {
+        try {
+            disks.requireRoom(disks.volumes().keySet().stream().collect(Collectors.toMap(id -> id, _ -> 1L)), false);
+            return true;
+        } catch (NoRoom e) {
+            return false;
+        }
     }
 
     private static String disksOf(ReplicaPoint point) {

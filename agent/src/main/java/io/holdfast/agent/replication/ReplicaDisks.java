@@ -31,6 +31,16 @@ interface ReplicaDisks {
         change(disk, BlockDevice::flush);
     }
 
+    /** The unit in which the volume grows. */
+    long clusterBytes(String disk) throws IOException;
+
+    /**
+     * Throws unless the volumes can grow by so much, and leave the {@link SpaceFloor} free.
+     *
+     * @param take they are about to
+     */
+    void requireRoom(Map<String, Long> bytesByDisk, boolean take) throws NoRoom;
+
     void takeSnapshot(String disk, String tag) throws IOException;
 
     /** It need not exist. */

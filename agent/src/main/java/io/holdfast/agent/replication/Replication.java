@@ -40,6 +40,9 @@ public final class Replication {
     private final Map<String, Sender> senders = new ConcurrentHashMap<>();
     private final Map<String, Receiver> receivers = new ConcurrentHashMap<>();
     private final Map<String, Bandwidth> bandwidths = new HashMap<>();
+    /** By datastore. */
+    private final Map<String, SpaceFloor> floors = new ConcurrentHashMap<>();
+
     private volatile List<SiteLink> links = List.of();
     private volatile List<Receiving> receivings = List.of();
     private ByteString followed = ByteString.EMPTY;
@@ -190,12 +193,12 @@ public final class Replication {
         return vms.startReplica(command, run -> {
             Receiver receiver = new Receiver(parts, run, asked, () -> receiving(run.vmId()));
             if (asked.getWork().getSettle()) {
-                receiver.live();
+                receiver.live(floors);
                 return;
             }
             receivers.put(run.vmId(), receiver);
             Thread.ofPlatform().daemon().name("replica").start(() -> {
-                receiver.live();
+                receiver.live(floors);
                 receivers.remove(run.vmId(), receiver);
             });
         });

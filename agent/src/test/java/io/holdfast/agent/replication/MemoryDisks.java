@@ -18,6 +18,8 @@ final class MemoryDisks implements ReplicaDisks {
     final Map<String, String> names = new TreeMap<>(Map.of("a", "volume-a", "b", "volume-b"));
     /** The power fails at this change from now. */
     int changesLeft = Integer.MAX_VALUE;
+    /** Above the floor. Below 0, snapshots fail too. */
+    long spareBytes = Long.MAX_VALUE;
 
     private final Map<String, Device> devices = new TreeMap<>();
 
@@ -86,6 +88,13 @@ final class MemoryDisks implements ReplicaDisks {
         }
     }
 
+    private void changeSnapshots() throws IOException {
+        count();
+        if (spareBytes < 0) {
+            throw new IOException("No space left on device");
+        }
+    }
+
     void powerReturns(BooleanSupplier lost) {
         changesLeft = Integer.MAX_VALUE;
         for (Device device : devices.values()) {
@@ -123,14 +132,28 @@ final class MemoryDisks implements ReplicaDisks {
     }
 
     @Override
+    public long clusterBytes(String disk) {
+        return Batch.BLOCK;
+    }
+
+    @Override
+    public void requireRoom(Map<String, Long> bytesByDisk, boolean take) throws NoRoom {
+        long bytes = bytesByDisk.values().stream().mapToLong(Long::longValue).sum();
+        if (bytes > spareBytes) {
+            throw new NoRoom("no room");
+        }
+        spareBytes -= take ? bytes : 0;
+    }
+
+    @Override
     public void takeSnapshot(String disk, String tag) throws IOException {
-        count();
+        changeSnapshots();
         device(disk).snapshots.put(tag, Map.copyOf(device(disk).pages));
     }
 
     @Override
     public void deleteSnapshot(String disk, String tag) throws IOException {
-        count();
+        changeSnapshots();
         device(disk).snapshots.remove(tag);
     }
 

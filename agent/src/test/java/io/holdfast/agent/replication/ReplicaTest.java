@@ -27,6 +27,7 @@ class ReplicaTest {
     private MemoryDisks disks = new MemoryDisks();
     private long now = HOUR;
     private int acknowledged;
+    private long toldMillis;
 
     @Test
     void afterAPowerCutAtAnyStepItStartsFromAWholePointThatIsNoOlderThanTheAcknowledgedOne() throws IOException {
@@ -151,6 +152,83 @@ class ReplicaTest {
         assertThat(disks.device("b").pages).isEmpty();
     }
 
+    @Test
+    void aFloodStopsAtTheFloorAndCostsNoPoint() throws IOException {
+        for (boolean direct : List.of(false, true)) {
+            disks = new MemoryDisks();
+            Replica replica = withKeptAndPendingPoint();
+            replica.applyPending();
+            disks.spareBytes = 2 * Batch.BLOCK - 1;
+            assertThatThrownBy(() -> send(replica, 3, direct)).isInstanceOf(NoRoom.class);
+            assertThatThrownBy(() -> replica.offered(OFFER)).isInstanceOf(NoRoom.class);
+            for (int hour = 0; hour < 5; hour++, now += HOUR) {
+                replica.keep(TWO_HOURS);
+            }
+            assertThat(List.of(settle(""), settle("1"))).containsExactly(2, 1);
+        }
+    }
+
+    @Test
+    void aKeptPointStartsWithoutRoomForThePendingOneAlsoAfterAPowerCut() throws IOException {
+        boolean through = false;
+        for (int trial = 0; !through; trial++) {
+            disks = new MemoryDisks();
+            Replica replica = withKeptAndPendingPoint();
+            disks.spareBytes = Batch.BLOCK;
+            assertThatThrownBy(replica::applyPending).isInstanceOf(NoRoom.class);
+            disks.changesLeft = trial / 2;
+            try {
+                assertThat(settle("1")).isOne();
+                through = true;
+            } catch (IOException e) {
+                assertThat(e).hasMessage("the power has failed");
+            }
+            boolean lost = trial % 2 == 0;
+            disks.powerReturns(() -> lost);
+            assertThat(settle("")).isBetween(1, 2);
+            assertThat(settle("1")).isOne();
+        }
+    }
+
+    @Test
+    void aKeptPointStartsWhenNoSnapshotCanBeTakenOrDeleted() throws IOException {
+        withKeptAndPendingPoint().applyPending();
+        disks.spareBytes = -1;
+        assertThat(settle("1")).isOne();
+    }
+
+    @Test
+    void aFailoverToTheNewestPointMayGoBelowTheFloor() throws IOException {
+        withKeptAndPendingPoint();
+        disks.spareBytes = 0;
+        assertThat(settle("")).isEqualTo(2);
+    }
+
+    @Test
+    void noLaterPointTakesTheTimeOrTheIdOfACleanOne() throws IOException {
+        Replica replica = withKeptAndPendingPoint();
+        now += HOUR / 2;
+        for (long lie : List.of(Long.MIN_VALUE, -HOUR, HOUR, 100 * HOUR, Long.MAX_VALUE)) {
+            toldMillis = lie;
+            send(replica, acknowledged + 1, lie > 0);
+            replica.keep(TWO_HOURS);
+            assertThat(replica.record().getPoint().getCutWallMillis()).isBetween(now - 5000, now + 5000);
+        }
+        for (int known : List.of(1, acknowledged)) {
+            assertThatThrownBy(() -> send(replica, known, false)).hasMessageContaining("another point");
+            assertThatThrownBy(() -> send(replica, known, true)).hasMessageContaining("another point");
+        }
+        assertThat(settle("1")).isOne();
+    }
+
+    private Replica withKeptAndPendingPoint() throws IOException {
+        Replica replica = open();
+        send(replica, 1, false);
+        replica.keep(TWO_HOURS);
+        send(replica, 2, false);
+        return replica;
+    }
+
     private Replica open() throws IOException {
         return new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> now);
     }
@@ -172,7 +250,8 @@ class ReplicaTest {
         }
         String id = Integer.toString(point);
         replica.commit(PointMade.newBuilder()
-                .setPoint(ReplicaPoint.newBuilder().setId(id))
+                .setPoint(ReplicaPoint.newBuilder().setId(id).setCutWallMillis(toldMillis))
+                .setAfterMillis(toldMillis)
                 .addAllDisks(states(id))
                 .build());
         acknowledged = point;
