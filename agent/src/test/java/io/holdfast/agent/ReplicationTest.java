@@ -260,6 +260,26 @@ class ReplicationTest extends ReplicationRig {
         sameContent("new-old", "new-disk0" + replicaSuffix);
     }
 
+    @Test
+    void aNewPlanTakesUpAReplicaAfterAFailback() throws Exception {
+        stop(REPLICA, replicaRun, false);
+        receive(ReplicaWork.newBuilder().setPlan("old").setHome(3));
+        guestRuns();
+        write("-P 1 0 4k");
+        send(DISKS);
+        order.getSendingsBuilder(0).setHome(3);
+        long compared = fresh().getComparedBytes();
+        ReplicaPoint old = hold("old");
+
+        stop(REPLICA, replicaRun, false);
+        write("-P 2 0 4k");
+        receive(ReplicaWork.newBuilder().setPlan("new").setHome(1));
+        order.getSendingsBuilder(0).setHome(1);
+        assertThat(fresh().getComparedBytes()).isEqualTo(compared);
+        equal();
+        assertThat(settle(old.getId())).startsWith("settled: " + old.getId());
+    }
+
     private void equalDecrypted() throws Exception {
         for (Disk disk : disks) {
             sameContent(disk.getVolume(), "new-" + disk.getDiskId() + replicaSuffix);

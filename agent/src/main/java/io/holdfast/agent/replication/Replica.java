@@ -55,7 +55,7 @@ final class Replica {
         journal = new Journal(disks);
         kept = new KeptPoints(disks, journal);
         JournalRecord.Builder next = journal.load() ? journal.record().toBuilder() : first(work);
-        if (next.getHome() > work.getHome()) {
+        if (next.getHome() > work.getHome() && !takesUp(work, next.build())) {
             throw new IOException("the replica belongs to home " + next.getHome() + ", not to " + work.getHome());
         }
         if (next.hasPending() && !journal.intact()) {
@@ -66,11 +66,28 @@ final class Replica {
             throw new IOException("the replica has no whole point " + work.getPoint());
         }
         // A settle that fails must not shut the primary site out.
-        journal.store(work.getSettle() ? next : atHome(next, work.getHome()));
+        journal.store(work.getSettle() ? next : atHome(next, work));
     }
 
-    private static JournalRecord.Builder atHome(JournalRecord.Builder next, long home) {
-        return next.getHome() == home ? next : next.setHome(home).clearRun();
+    /**
+     * The homes of two plans can't be compared. But a guest may have run on a settled replica, and a journal without a
+     * plan may be of this very one. So an old database neither writes to the first nor starts the second at once.
+     */
+    private static boolean takesUp(ReplicaWork work, JournalRecord record) {
+        boolean settled = record.getWhole() && record.getDisksCount() == 0;
+        return !work.getPlan().isEmpty()
+                && !work.getPlan().equals(record.getPlan())
+                && !settled
+                && !(work.getSettle() && record.getPlan().isEmpty());
+    }
+
+    private static JournalRecord.Builder atHome(JournalRecord.Builder next, ReplicaWork work) {
+        if (!work.getPlan().isEmpty()) {
+            next.setPlan(work.getPlan());
+        }
+        return next.getHome() == work.getHome()
+                ? next
+                : next.setHome(work.getHome()).clearRun();
     }
 
     private JournalRecord.Builder first(ReplicaWork work) {
@@ -415,7 +432,7 @@ final class Replica {
                     : snapshot.toBuilder().clearTag().clearHolders().build();
         }
         deleteStaleIfItFits();
-        journal.store(atHome(record().toBuilder(), work.getHome())
+        journal.store(atHome(record().toBuilder(), work)
                 .setPoint(point)
                 .setWhole(true)
                 .clearDisks());

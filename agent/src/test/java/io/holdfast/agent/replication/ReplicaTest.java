@@ -221,6 +221,25 @@ class ReplicaTest {
         assertThat(settle("1")).isOne();
     }
 
+    @Test
+    void onlyAnotherPlanMayLowerTheHomeAndNotAfterASettle() throws IOException {
+        withKeptAndPendingPoint();
+        assertThatThrownBy(() -> open("a", 1, true)).hasMessageContaining("belongs to home 2");
+        assertThat(open("a", 1, false).record().getKeptCount()).isOne();
+        open("a", 3, false);
+        open("", 3, false);
+        assertThatThrownBy(() -> open("a", 1, false)).hasMessageContaining("belongs to home 3");
+        assertThatThrownBy(() -> open("", 1, false)).hasMessageContaining("belongs to home 3");
+        assertThat(open("b", 2, true).record().getPlan()).isEqualTo("a");
+        assertThat(settle("1")).isOne();
+        assertThatThrownBy(() -> open("b", 1, false)).hasMessageContaining("belongs to home 3");
+    }
+
+    private Replica open(String plan, long home, boolean settle) throws IOException {
+        ReplicaWork.Builder work = ReplicaWork.newBuilder().setPlan(plan).setHome(home);
+        return new Replica(disks, work.setSettle(settle).build(), () -> now);
+    }
+
     private Replica withKeptAndPendingPoint() throws IOException {
         Replica replica = open();
         send(replica, 1, false);

@@ -88,6 +88,7 @@ public final class AgentCommands {
                     result.setReceiveReplica(ReceiveReplica.newBuilder()
                             .setVm(vm)
                             .setWork(ReplicaWork.newBuilder()
+                                    .setPlan(part.plan())
                                     .setHome(work.home())
                                     .setBase(work.base())
                                     .setSettle(work.settle())
