@@ -24,6 +24,7 @@ import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.ReplicaWork;
 import io.holdfast.protocol.agent.SenderStatus;
+import io.holdfast.protocol.agent.Sending;
 import io.holdfast.protocol.agent.ShutDownVm;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.UnplugDevice;
@@ -278,6 +279,37 @@ class ReplicationTest extends ReplicationRig {
         assertThat(fresh().getComparedBytes()).isEqualTo(compared);
         equal();
         assertThat(settle(old.getId())).startsWith("settled: " + old.getId());
+    }
+
+    @Test
+    void aDiskThatWasLentWhileItsVmWasOffIsCompared() throws Exception {
+        guestRuns();
+        send(DISKS);
+        fresh();
+        manager.ask(
+                Command.newBuilder()
+                        .setShutDownVm(ShutDownVm.newBuilder().setVmId(VM).setRun(run)),
+                SOON);
+        host.run("virsh", "destroy", "--graceful", VM);
+        Sending.Builder sending = order.getSendingsBuilder(0).setOff(true);
+        assertThat(fresh().getPoint().getOff()).isTrue();
+
+        // With the link down, and as on a SAN: the time of the last write tells nothing.
+        String receiver = sending.getReceiver();
+        sending.clearReceiver().removeDisks(1);
+        status();
+        shell("touch -r disk1 new-time; qemu-io -f raw -c 'write -q -P 1 0 4k' disk1; touch -r new-time disk1");
+        sending.addDisks(DISKS.getLast());
+        assertThat(status().getSenders(0).getPoint().getOff()).isFalse();
+        sending.setReceiver(receiver);
+        assertThat(fresh().getPoint().getOff()).isTrue();
+        equal();
+
+        // No order tells of this one.
+        shell("qemu-io -c 'write -q -P 2 0 4k' disk0");
+        long compared = fresh().getComparedBytes();
+        equal();
+        assertThat(fresh().getComparedBytes()).isEqualTo(compared);
     }
 
     private void equalDecrypted() throws Exception {

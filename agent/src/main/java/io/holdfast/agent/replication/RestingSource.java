@@ -35,13 +35,16 @@ final class RestingSource {
     private final ChangeTracking tracking;
     private final Round round;
     private final Sending order;
+    private final PluggedDisks plugged;
     /** By disk: the bases that hold during the transfer, and after it. */
     private final Map<String, DiskState> states = new LinkedHashMap<>();
 
+    private Map<String, String> stamps = Map.of();
     private long changedBytes;
     private boolean compares;
 
-    RestingSource(VmCommands.Parts parts, ChangeTracking tracking, Round round) {
+    RestingSource(VmCommands.Parts parts, ChangeTracking tracking, Round round, PluggedDisks plugged) {
+        this.plugged = plugged;
         this.parts = parts;
         this.tracking = tracking;
         this.round = round;
@@ -50,16 +53,22 @@ final class RestingSource {
 
     void send() throws IOException {
         requireOff();
+        stamps = readStamps();
         order.getDisksList().forEach(disk -> states.put(disk.getDiskId(), round.known(disk.getDiskId())));
         List<String> ids = List.copyOf(states.keySet());
         List<Disk> changed =
                 order.getDisksList().stream().filter(disk -> !arrived(disk)).toList();
         if (changed.isEmpty() && round.describes(ids)) {
+            round.figures().checked(plugged);
             round.confirm();
             return;
         }
+        round.figures().checked(null);
         transfer(changed);
         requireOff();
+        if (!stamps.equals(readStamps())) {
+            throw new IOException("something writes to a disk of the VM, although that is off");
+        }
         ReplicaPoint last = round.replica().getPoint();
         boolean same = changed.isEmpty()
                 && round.replica().getWhole()
@@ -73,17 +82,33 @@ final class RestingSource {
             after.add(Round.based(disk.getDiskId(), List.copyOf(bases)));
         }
         round.commit(point, after);
+        round.figures().checked(plugged);
     }
 
-    /** Of what a volume holds after this run. Every host finds the same, since only a later run can change it. */
+    private Map<String, String> readStamps() throws IOException {
+        Map<String, String> all = new HashMap<>();
+        for (Disk disk : FirmwareVolume.guestDisks(order.getDisksList())) {
+            requireCopiedBack(disk);
+            all.put(disk.getDiskId(), driver(disk).directory().isPresent() ? tracking.stamp(disk) : "");
+        }
+        return all;
+    }
+
+    /**
+     * Of what a volume holds after this run. Every host finds the same, unless something else may have written to it.
+     */
     private String name(Disk disk) {
-        return Names.of(ByteString.copyFromUtf8(order.getVmId() + " " + order.getHome() + " " + order.getRun() + " "
-                + disk.getDatastoreId() + " " + disk.getVolume()));
+        return Names.of(ByteString.copyFromUtf8(
+                order.getVmId() + " " + order.getHome() + " " + order.getRun() + " " + disk.getDatastoreId() + " "
+                        + disk.getVolume() + stamps.getOrDefault(disk.getDiskId(), "") + plugged.mark(disk)));
     }
 
     private boolean arrived(Disk disk) {
         List<String> bases = round.known(disk.getDiskId()).getBasesList();
-        return bases.contains(name(disk)) || bases.contains(order.getBase());
+        ReplicaPoint last = round.replica().getPoint();
+        // The order's base knows of no later write, so it counts only until the disk has its name.
+        boolean named = last.getOff() && last.getHome() == order.getHome() && last.getRun() == order.getRun();
+        return bases.contains(name(disk)) || (!named && !plugged.has(disk) && bases.contains(order.getBase()));
     }
 
     private void transfer(List<Disk> changed) throws IOException {
@@ -126,7 +151,7 @@ final class RestingSource {
         state.setPassedBytes(known.getPass().equals(name(disk)) ? known.getPassedBytes() : 0);
         Extents changes = null;
         for (String base : known.getBasesList()) {
-            if (changes == null && noted(disk, base, (_, length) -> changedBytes += length)) {
+            if (changes == null && !plugged.has(disk) && noted(disk, base, (_, length) -> changedBytes += length)) {
                 state.addBases(base);
                 changes = changes(disk, base);
             }
@@ -168,10 +193,13 @@ final class RestingSource {
         return Drivers.of(disk.getDatastoreId(), datastores());
     }
 
-    private String image(Disk disk, DiskFormat format) throws IOException {
-        if (format != DiskFormat.DISK_QCOW2 && format != DiskFormat.DISK_RAW) {
+    private static void requireCopiedBack(Disk disk) throws IOException {
+        if (disk.getFormat() != DiskFormat.DISK_QCOW2 && disk.getFormat() != DiskFormat.DISK_RAW) {
             throw new IOException("disk " + disk.getDiskId() + " is not yet copied back from its backup");
         }
+    }
+
+    private String image(Disk disk, DiskFormat format) throws IOException {
         StorageDriver driver = parts.drivers().opening(disk.getDatastoreId(), datastores());
         return driver.image(
                 driver.checkedName(disk, datastores().values()),

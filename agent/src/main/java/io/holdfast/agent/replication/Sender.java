@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Replicates one VM, on a thread of its own. It needs no memory: each round begins with what the replica has. */
+/** Replicates one VM, on a thread of its own. Each round begins with what the replica has. */
 final class Sender implements Runnable {
     private static final int USUAL_INTERVAL_MILLIS = 5000;
     private static final int RETRY_MILLIS = 500;
@@ -51,6 +51,7 @@ final class Sender implements Runnable {
     private final Problem problem;
     private final Semaphore wake = new Semaphore(0);
     private volatile Order order;
+    private volatile PluggedDisks plugged = PluggedDisks.NONE;
     private volatile OptionalLong withdrawnMillis = OptionalLong.empty();
     private volatile @Nullable Connection connection;
     private boolean ended;
@@ -71,6 +72,7 @@ final class Sender implements Runnable {
     /** False: its thread has ended. */
     synchronized boolean follow(Order next) {
         boolean news = withdrawnMillis.isPresent() || !order.sending().equals(next.sending()) || !order.goesOnAs(next);
+        plugged = plugged.after(order.sending(), next.sending());
         order = next;
         withdrawnMillis = OptionalLong.empty();
         if (connection instanceof Connection open && !open.order().goesOnAs(next)) {
@@ -99,7 +101,7 @@ final class Sender implements Runnable {
     }
 
     SenderStatus status() {
-        return figures.status(order.sending());
+        return figures.status(order.sending(), plugged);
     }
 
     @Override
@@ -137,9 +139,16 @@ final class Sender implements Runnable {
     /** Gives the time from its beginning until the next one. */
     private long round(Order now) {
         RunningSource.Result result = RunningSource.Result.POINT;
+        PluggedDisks seen;
+        synchronized (this) {
+            if (!now.goesOnAs(order)) {
+                return 0;
+            }
+            seen = plugged;
+        }
         try (Round round = new Round(line(now), now.sending(), now.bandwidth(), figures)) {
             if (now.sending().getOff()) {
-                new RestingSource(parts, tracking, round).send();
+                new RestingSource(parts, tracking, round, seen).send();
             } else {
                 result = running.send(round, caughtUp);
             }

@@ -4,12 +4,14 @@ import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.agent.Sending;
 import io.holdfast.protocol.replica.ReplicaState;
+import org.jspecify.annotations.Nullable;
 
 /** How the replication of one VM stands. */
 final class SenderFigures {
     private final SenderStatus.Builder status = SenderStatus.newBuilder();
     private final Problem problem;
     private long cutMillis;
+    private @Nullable PluggedDisks checked;
 
     SenderFigures(Problem problem) {
         this.problem = problem;
@@ -26,6 +28,7 @@ final class SenderFigures {
         if (!state.hasPoint()) {
             status.clearPoint();
         } else if (!state.getPoint().getId().equals(status.getPoint().getId())) {
+            checked = null;
             point(state.getPoint(), Waits.nowMillis() - state.getAgeMillis());
         }
     }
@@ -50,14 +53,25 @@ final class SenderFigures {
         status.setComparedBytes(status.getComparedBytes() + bytes);
     }
 
-    synchronized SenderStatus status(Sending order) {
+    /** @param disks with which the point was found to equal a VM that is off; null: it may differ */
+    synchronized void checked(@Nullable PluggedDisks disks) {
+        checked = disks;
+    }
+
+    /** A switch-over takes a point that is off for all of the VM's data. So only a checked one is told as such. */
+    synchronized SenderStatus status(Sending order, PluggedDisks disks) {
         ReplicaPoint point = status.getPoint();
         boolean last = order.getOff()
+                && disks.equals(checked)
                 && point.getOff()
                 && point.getRun() == order.getRun()
                 && point.getHome() == order.getHome();
         long age = last || !status.hasPoint() ? 0 : Waits.nowMillis() - cutMillis;
-        return status.setVmId(order.getVmId())
+        SenderStatus.Builder told = status.clone();
+        if (point.getOff() && !disks.equals(checked)) {
+            told.getPointBuilder().clearOff();
+        }
+        return told.setVmId(order.getVmId())
                 .setAgeMillis(age)
                 .setProblem(problem.text())
                 .build();

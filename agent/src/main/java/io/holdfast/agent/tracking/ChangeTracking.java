@@ -201,6 +201,11 @@ public final class ChangeTracking implements Runnable {
         }
     }
 
+    /** Changes with each write to a disk that is a file. Empty for any other. */
+    public String stamp(Disk disk) throws IOException {
+        return DomainDisk.of(disk, parts.environment().get()).stamp();
+    }
+
     private TrackedDisk unpack(String vmId, long run, DomainDisk wanted, FileChannel image)
             throws InterruptedException {
         try (TrackingFiles.Reader reader = new TrackingFiles.Reader(files.await(vmId, run))) {
