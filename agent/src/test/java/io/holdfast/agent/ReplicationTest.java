@@ -312,6 +312,24 @@ class ReplicationTest extends ReplicationRig {
         assertThat(fresh().getComparedBytes()).isEqualTo(compared);
     }
 
+    @Test
+    void aLargeBacklogIsCutBeforeItsInterval() throws Exception {
+        guestRuns();
+        send(DISKS);
+        fresh();
+        order.getSendingsBuilder(0).setIntervalMillis(3_600_000);
+        // Together they are more than the journal takes.
+        for (int part = 1; part <= 3; part++) {
+            String before = status().getSenders(0).getPoint().getId();
+            write(0, "-P 1 " + part + "G 6M");
+            await().atMost(SOON)
+                    .until(() -> !status().getSenders(0).getPoint().getId().equals(before));
+        }
+        order.getSendingsBuilder(0).setIntervalMillis(200);
+        fresh();
+        equal();
+    }
+
     private void equalDecrypted() throws Exception {
         for (Disk disk : disks) {
             sameContent(disk.getVolume(), "new-" + disk.getDiskId() + replicaSuffix);

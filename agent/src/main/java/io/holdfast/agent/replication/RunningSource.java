@@ -38,10 +38,12 @@ final class RunningSource {
 
     private final VmCommands.Parts parts;
     private final GuestQemu qemu;
+    private final CutPace pace;
 
-    RunningSource(VmCommands.Parts parts, GuestQemu qemu) {
+    RunningSource(VmCommands.Parts parts, GuestQemu qemu, CutPace pace) {
         this.parts = parts;
         this.qemu = qemu;
+        this.pace = pace;
     }
 
     /** @param caughtUp in the round before. Another catch-up might leave no less */
@@ -57,6 +59,7 @@ final class RunningSource {
             Optional<String> firmware = firmware(round.order()).map(RunningSource::name);
             long backlog = disks.stream().mapToLong(LiveDisk::backlogBytes).sum();
             round.figures().backlog(backlog);
+            pace.round(backlog, round.replica().getJournalBytes(), Waits.nowMillis());
             boolean tracked = disks.stream().allMatch(LiveDisk::tracked);
             List<String> ids = new ArrayList<>(
                     Replica.ids(disks.stream().map(LiveDisk::state).toList()));
@@ -208,7 +211,7 @@ final class RunningSource {
         Pass.sendAll(passes, true);
     }
 
-    /** What has changed since a point, while the replica can't be asked. Empty: it can't be told now. */
+    /** What has changed since a point, without a word with the replica. Empty: it can't be told now. */
     OptionalLong backlogBytes(Sending order, String point) throws IOException {
         if (!(turn(order).orElse(null) instanceof DiskTurns.Turn turn)) {
             return OptionalLong.empty();

@@ -49,6 +49,7 @@ final class Sender implements Runnable {
     private final RunningSource running;
     private final SenderFigures figures;
     private final Problem problem;
+    private final CutPace pace = new CutPace(Waits.nowMillis());
     private final Semaphore wake = new Semaphore(0);
     private volatile Order order;
     private volatile PluggedDisks plugged = PluggedDisks.NONE;
@@ -56,6 +57,7 @@ final class Sender implements Runnable {
     private volatile @Nullable Connection connection;
     private boolean ended;
     private boolean caughtUp;
+    private boolean steady;
     private int failures;
     private long turnMillis = Waits.nowMillis();
 
@@ -64,7 +66,7 @@ final class Sender implements Runnable {
         this.tracking = tracking;
         this.order = order;
         qemu = new GuestQemu(parts, order.sending().getVmId(), inherited);
-        running = new RunningSource(parts, qemu);
+        running = new RunningSource(parts, qemu, pace);
         problem = new Problem("the replication of VM " + order.sending().getVmId());
         figures = new SenderFigures(problem);
     }
@@ -110,11 +112,32 @@ final class Sender implements Runnable {
             while (withdrawnMillis.isEmpty() || !retire()) {
                 long begun = Waits.nowMillis();
                 long pause = withdrawnMillis.isEmpty() ? round(order) : order.intervalMillis();
-                Waits.acquire(wake, begun + pause - Waits.nowMillis());
+                rest(begun + pause);
                 wake.drainPermits();
             }
         } catch (InterruptedIOException e) {
             problem.is(e);
+        }
+    }
+
+    /** A large backlog ends the rest early, unless the last round has made no point of a running VM. */
+    private void rest(long untilMillis) throws InterruptedIOException {
+        while (steady && withdrawnMillis.isEmpty() && pace.lookMillis() < untilMillis) {
+            if (Waits.acquire(wake, pace.lookMillis() - Waits.nowMillis()) || cutIsDue()) {
+                return;
+            }
+        }
+        Waits.acquire(wake, untilMillis - Waits.nowMillis());
+    }
+
+    private boolean cutIsDue() {
+        try {
+            OptionalLong backlog =
+                    running.backlogBytes(order.sending(), status().getPoint().getId());
+            return pace.due(backlog.orElse(0), Waits.nowMillis());
+        } catch (IOException | RuntimeException e) {
+            // The round will tell what is wrong.
+            return true;
         }
     }
 
@@ -156,6 +179,7 @@ final class Sender implements Runnable {
             return failed(now, e);
         }
         failures = 0;
+        steady = result == RunningSource.Result.POINT && !now.sending().getOff();
         caughtUp = result == RunningSource.Result.CAUGHT_UP;
         if (result != RunningSource.Result.NO_TURN) {
             turnMillis = Waits.nowMillis();
@@ -168,6 +192,7 @@ final class Sender implements Runnable {
     private long failed(Order now, Exception failure) {
         hangUp();
         caughtUp = false;
+        steady = false;
         // A catch-up that has given way, or whose order has changed, is no trouble.
         if (failure instanceof ClosedChannelException || !now.goesOnAs(order) || withdrawnMillis.isPresent()) {
             return RETRY_MILLIS;
