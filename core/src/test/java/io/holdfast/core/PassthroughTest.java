@@ -280,6 +280,7 @@ class PassthroughTest {
     void checkWarnsOfAVmThatEndsMoreSlowlyThanTheWatchdogAllows() {
 assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_NOT_PARKED);
 world = World.withDefaults(3, 0, new Datastore.Location.SharedPath("/mnt/nas"));
+hostsReportTheirDevices();
 assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_ENDS_SLOWLY);
 }
 
