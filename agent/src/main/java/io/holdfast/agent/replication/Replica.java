@@ -419,8 +419,8 @@ final class Replica {
         String id = work.getPoint().isEmpty() ? record().getPoint().getId() : work.getPoint();
         if (id.equals(record().getPoint().getId())) {
             applyPending(false);
-        } else {
-            keepNewestIfItFits();
+        } else if (kept.find(id).isPresent()) {
+keepNewestIfItFits();
         }
         ReplicaPoint point = record().getPoint();
         if (!record().getWhole() || !id.equals(point.getId())) {
