@@ -79,4 +79,18 @@ class LockedKeysTest {
         assertThat(world.state.reload(world.state.stored()).working.lockedKeys())
                 .containsExactlyElementsOf(KEY);
     }
+
+    @Test
+    void noWorkOnItsHostEndsTheGuest() {
+        FakeHost host = runLocked();
+        for (boolean reboot : List.of(false, true)) {
+            assertThat(String.valueOf(world.request(new Request.ShutDownHost(host.id, reboot))))
+                    .contains(World.machine(1).name(), "KEY_LOCKED");
+        }
+        world.run(20_000);
+        assertThat(world.runningOn(VM)).isEqualTo(host.id);
+
+        world.feed(new Event.KeysLocked(world.now(), List.of()));
+        assertThat(world.request(new Request.ShutDownHost(host.id, false))).isNull();
+    }
 }

@@ -262,4 +262,43 @@ class SuspendTest {
         untilOff();
         assertThat(save(SAVED, Memory.Wish.SAVE)).isEqualTo(Refusal.REJECT_MEMORY_OFF);
     }
+
+    private void saveMemoryWith(Disk own, Disk seed) {
+        assertThat(ask(new Request.StopVm(VM, true, 0))).isNull();
+        untilOff();
+        assertThat(withDisks(own, seed)).isNull();
+        assertThat(ask(new Request.StartVm(VM))).isNull();
+        untilItRuns();
+        assertThat(save(SAVED, Memory.Wish.SAVE)).isNull();
+        assertThat(ask(new Request.FinishSnapshot(SAVED, false, "cpu words"))).isNull();
+        assertThat(ask(new Request.StopVm(VM, true, 0))).isNull();
+        untilOff();
+    }
+
+    @Test
+    void memoryGoesWithTheLostDatastoreOfAReadOnlyDisk() {
+        Disk own = vm().disks().getFirst();
+        saveMemoryWith(own, new Disk("seed", FakeHost.STORE, "77", 1 << 20, true));
+        assertThat(ask(new Request.GiveUpDatastore(FakeHost.STORE))).isNull();
+        assertThat(withDisks(own)).isNull();
+        assertThat(world.state.snapshots().values()).hasSize(1).noneMatch(Snapshot::holdsMemory);
+    }
+
+    @Test
+    void savedMemoryKeepsTheReadOnlyDisksThatItKnows() {
+        Disk own = vm().disks().getFirst();
+        Disk seed = new Disk("seed", FakeHost.SECOND, "seed.iso", 1 << 20, true);
+        Disk later = new Disk("later", FakeHost.SECOND, "later.iso", 1 << 20, true);
+        saveMemoryWith(own, seed);
+        assertThat(withDisks(own)).isEqualTo(Refusal.REJECT_SNAPSHOT_HOLDS);
+        assertThat(withDisks(own, seed, later)).isNull();
+        assertThat(withDisks(own, seed)).isNull();
+        assertThat(ask(new Request.DeleteSnapshot(SAVED))).isNull();
+        untilOff();
+        assertThat(withDisks(own)).isNull();
+    }
+
+    private @Nullable Refusal withDisks(Disk... disks) {
+        return ask(new Request.ChangeVm(vm().withDisks(List.of(disks))));
+    }
 }

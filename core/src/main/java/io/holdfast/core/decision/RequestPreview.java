@@ -6,7 +6,10 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.request.Requests;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.placement.Placement;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a request would be refused, found out before anything is done in the world for it. */
@@ -16,6 +19,12 @@ public final class RequestPreview {
     /** Why it would be refused now, or null. Changes nothing, and promises nothing for later. */
     public static @Nullable Rejected refusal(State state, Request request) {
         return Requests.handle(draft(state), "", request);
+    }
+
+    /** Why its guest, if it were ended now, could not start as this VM; null: it could, or it does not run. */
+    public static @Nullable Rejected restart(State state, Vm then) {
+        StepDraft draft = draft(state);
+        return draft.live(then.id()) instanceof Placement run ? PlannedEnds.restart(draft, then, run) : null;
     }
 
     /** What would be stored after a request that is not refused. */

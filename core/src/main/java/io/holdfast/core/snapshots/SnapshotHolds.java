@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import java.util.List;
@@ -27,8 +28,8 @@ public final class SnapshotHolds {
     public static @Nullable Rejected keeps(StepView turn, Vm changed) {
         Vm present = turn.vms().getOrDefault(changed.id(), changed);
         for (Snapshot snapshot : turn.snapshots().values()) {
-            for (Disk disk : snapshot.vm().equals(changed.id()) ? snapshot.disks() : List.<Disk>of()) {
-                if (writesTo(present, disk) && !writesTo(changed, disk)) {
+            for (Disk disk : snapshot.vm().equals(changed.id()) ? present.disks() : List.<Disk>of()) {
+                if (loses(snapshot, disk, changed)) {
                     if (snapshot.due()) {
                         return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_SUSPENDED, present.name());
                     }
@@ -43,6 +44,24 @@ public final class SnapshotHolds {
             }
         }
         return null;
+    }
+
+    private static boolean loses(Snapshot snapshot, Disk disk, Vm changed) {
+        if (disk.readOnly()) {
+            return memoryReads(snapshot, disk)
+                    && changed.disks().stream()
+                            .noneMatch(its -> its.readOnly() && its.id().equals(disk.id()));
+        }
+        return snapshot.disks().stream().anyMatch(its -> its.sameVolume(disk) && its.format() == disk.format())
+                && !writesTo(changed, disk);
+    }
+
+    /** QEMU loads memory only if each device of that time is there, also a disk that holds no snapshot. */
+    public static boolean memoryReads(Snapshot snapshot, Disk disk) {
+        return disk.readOnly()
+                && snapshot.memory() instanceof Memory memory
+                && snapshot.disks().stream().noneMatch(disk::sameVolume)
+                && memory.slots().stream().anyMatch(slot -> slot.device().equals(disk.id()));
     }
 
     /** A volume that a revert has detached stays while a later snapshot needs it. */

@@ -42,7 +42,7 @@ record RevertWithRestart(
     }
 
     /**
-     * The first step. The guest is ended only if nothing but its run keeps the VM from being reverted.
+     * The first step. The guest is ended only if nothing but its run keeps the VM from being reverted and started.
      *
      * @throws ProblemException something else does
      */
@@ -54,6 +54,10 @@ record RevertWithRestart(
         if (!(state.snapshots().get(snapshot.id()) instanceof Snapshot now) || now.stage() != Snapshot.Stage.READY) {
             throw ProblemException.of(Rejected.reject(
                     Rejected.Code.NOT_NOW, "snapshot", Refusal.REJECT_SNAPSHOT_BROKEN, snapshot.name(), name(state)));
+        }
+        Vm then = new Revert(vm(state), now).begun(state.volumes().values(), revert.settings());
+        if (RequestPreview.restart(state, new Revert(then, now).done()) instanceof Rejected staysDown) {
+            throw ProblemException.of(staysDown);
         }
         return List.of(new Request.StopVm(snapshot.vm(), true, 0, true));
     }

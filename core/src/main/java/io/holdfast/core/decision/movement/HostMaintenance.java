@@ -7,6 +7,8 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.LiveTargets;
+import io.holdfast.core.decision.recovery.DiskWork;
+import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.Shutdowns;
 import io.holdfast.core.inventory.AdminState;
@@ -18,6 +20,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.HostWork;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.settings.ShutdownPolicy;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
@@ -92,11 +95,31 @@ public final class HostMaintenance {
         if (policy == ShutdownPolicy.CONDITIONAL) {
             policy = request.reboot() ? ShutdownPolicy.FREEZE : ShutdownPolicy.FAILOVER;
         }
-        goDown(turn, host, request.reboot() ? HostWork.Kind.REBOOT : HostWork.Kind.SHUTDOWN, policy);
+        HostWork.Kind kind = request.reboot() ? HostWork.Kind.REBOOT : HostWork.Kind.SHUTDOWN;
+        if (policy != ShutdownPolicy.MIGRATE && staysDown(turn, host, kind, policy) instanceof Rejected refused) {
+            return refused;
+        }
+        goDown(turn, host, kind, policy);
         return null;
     }
 
-    static void goDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy) {
+    /** Guests that are being ended already do not count. Those of a cluster's only host can only wait for it. */
+    private static @Nullable Rejected staysDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy) {
+        List<Vm> guests = running(turn, host).stream()
+                .filter(id -> !(turn.recoveries.get(id) instanceof Recovery recovery && recovery.leaving()))
+                .filter(id -> turn.frozenWith(id) == null && !DiskWork.underWay(turn, id))
+                .map(turn::vm)
+                .toList();
+        if (policy == ShutdownPolicy.FREEZE || turn.hosts().size() == 1) {
+            return PlannedEnds.stay(turn, guests, host.id());
+        }
+        // With the host going down, the plan gives the reason that the start would give. A refusal takes this back.
+        List<VmId> away = turn.hostWork().get(host.id()) instanceof HostWork before ? before.away() : List.of();
+        turn.put(new HostWork(host.id(), kind, policy, away, List.of(), false, turn.wall()));
+        return PlannedEnds.leave(turn, guests, host.id());
+    }
+
+    private static List<VmId> running(StepDraft turn, Host host) {
         List<VmId> running = new ArrayList<>();
         for (VmId id : turn.liveOn(host.id())) {
             Vm vm = turn.vms().get(id);
@@ -104,6 +127,11 @@ public final class HostMaintenance {
                 running.add(id);
             }
         }
+        return running;
+    }
+
+    static void goDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy) {
+        List<VmId> running = running(turn, host);
         HostWork before = turn.hostWork().get(host.id());
         turn.put(new HostWork(
                 host.id(),

@@ -10,6 +10,7 @@ import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.placement.VmGroups;
 import io.holdfast.core.decision.recovery.LiveMigrations;
+import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.inventory.Host;
@@ -450,6 +451,10 @@ public final class MigrationPlanning {
             return;
         }
         if (cold(turn, move, targets)) {
+            if (PlannedEnds.held(turn, vm) instanceof Waiting held) {
+                wait(turn, move, held);
+                return;
+            }
             turn.leftForWork(from, id);
             Recoveries.cold(turn, id, to, false);
             return;

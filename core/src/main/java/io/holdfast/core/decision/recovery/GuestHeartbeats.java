@@ -172,7 +172,7 @@ public final class GuestHeartbeats {
                 || (vm.hasPassthrough()
                         && DeviceStock.of(turn, turn.host(run.host())).free().values().stream()
                                 .anyMatch(free -> free < 0)
-                        && GuestRestarts.whyNotChanged(turn, vm.but().next(null).build(), run) != null);
+                        && GuestRestarts.whyNoHost(turn, vm.but().next(null).build(), run) != null);
     }
 
     static void reset(StepDraft turn, Placement placement, Vm vm, Message why, boolean isNew) {

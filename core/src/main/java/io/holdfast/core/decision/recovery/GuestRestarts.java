@@ -82,12 +82,15 @@ public final class GuestRestarts {
     }
 
     /** Why no host could start this running VM with its saved changes; null: one could. */
-    public static @Nullable Waiting whyNotChanged(StepDraft turn, Vm vm, Placement run) {
+    static @Nullable Waiting whyNoHost(StepDraft turn, Vm vm, Placement run) {
         PlanProblem without = RestartPlanning.problem(
                         turn, List.of(RestartPlanning.startDemand(turn, vm.atNextStart(), null)))
-                .after(List.of(RestartPlanning.startDemand(turn, vm, null)), Map.of(vm.id(), run.host()), -1);
+                .after(
+                        List.of(RestartPlanning.startDemand(turn, turn.vm(vm.id()), null)),
+                        Map.of(vm.id(), run.host()),
+                        -1);
         return Planner.plan(without).refused().get(vm.id()) instanceof Waiting why
-                ? RestartPlanning.named(turn, why)
+                ? RestartPlanning.whyNotStarted(turn, vm.id(), why)
                 : null;
     }
 

@@ -101,7 +101,7 @@ public final class RestartPlanning {
 
     private static void plan(StepDraft turn) {
         boolean longAgo = turn.nanos() - turn.plannedNanos >= AGAIN_AFTER_FAILURES_NANOS;
-        Obstacles obstacles = new Obstacles(UnfinishedDisks.volumes(turn), Strangers.runs(turn));
+        Obstacles obstacles = Obstacles.of(turn);
         boolean coldStart = ColdStart.underWay(turn);
         List<PlanVm> vms = new ArrayList<>();
         for (Recovery recovery : turn.recoveries.values()) {
@@ -140,10 +140,14 @@ public final class RestartPlanning {
     }
 
     /** Found once for all VMs of a plan. */
-    private record Obstacles(List<Volume> unfinished, Map<VmId, HostId> onStrangers) {}
+    record Obstacles(List<Volume> unfinished, Map<VmId, HostId> onStrangers) {
+        static Obstacles of(StepDraft turn) {
+            return new Obstacles(UnfinishedDisks.volumes(turn), Strangers.runs(turn));
+        }
+    }
 
     /** What holds a VM back whatever room there is; null: nothing. */
-    private static @Nullable Waiting whyNotNow(StepDraft turn, Vm vm, boolean coldStart, Obstacles obstacles) {
+    static @Nullable Waiting whyNotNow(StepDraft turn, Vm vm, boolean coldStart, Obstacles obstacles) {
         if (obstacles.onStrangers().get(vm.id()) instanceof HostId stranger) {
             return new Waiting(Waiting.Reason.ON_STRANGER, List.of(stranger.value()));
         }
@@ -462,7 +466,7 @@ public final class RestartPlanning {
         Map<VmId, PlanVm> demands = new LinkedHashMap<>();
         List<PlanVm> rivals = new ArrayList<>();
         boolean coldStart = ColdStart.underWay(turn);
-        Obstacles obstacles = new Obstacles(UnfinishedDisks.volumes(turn), Strangers.runs(turn));
+        Obstacles obstacles = Obstacles.of(turn);
         RestartPriority lowest =
                 vms.stream().map(Vm::priority).max(Comparator.naturalOrder()).orElseThrow();
         for (Recovery recovery : turn.recoveries.values()) {

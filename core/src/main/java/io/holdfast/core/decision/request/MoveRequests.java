@@ -9,6 +9,7 @@ import io.holdfast.core.decision.movement.MigrationPlanning;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.LiveMigrations;
+import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.inventory.Host;
@@ -51,7 +52,7 @@ final class MoveRequests {
             if (obstacle != null && !coldDoes) {
                 return refused(each, host, obstacle.asArgument());
             }
-            Waiting unfit = request.live() ? targets.whyNever(each, host.id()) : tooOld(turn, each, host);
+            Waiting unfit = request.live() ? targets.whyNever(each, host.id()) : whyNotCold(turn, each, host);
             if (unfit != null) {
                 return refused(each, host, unfit.reason().message().asArgument(unfit.arguments()));
             }
@@ -71,8 +72,10 @@ final class MoveRequests {
         return null;
     }
 
-    private static @Nullable Waiting tooOld(StepDraft turn, Vm vm, Host host) {
-        return HostCapacity.tooOld(turn, vm).contains(host.id()) ? HostCapacity.whyTooOld(turn, vm, host.id()) : null;
+    private static @Nullable Waiting whyNotCold(StepDraft turn, Vm vm, Host host) {
+        return HostCapacity.tooOld(turn, vm).contains(host.id())
+                ? HostCapacity.whyTooOld(turn, vm, host.id())
+                : PlannedEnds.held(turn, vm);
     }
 
     private static boolean isThere(StepDraft turn, Vm vm, Host host) {

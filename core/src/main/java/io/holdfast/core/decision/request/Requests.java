@@ -254,6 +254,9 @@ public final class Requests {
                 turn.change(new Change.RemoveVolume(volume.id()));
             }
         }
+        if (refused == null) {
+            SnapshotRequests.datastoreLost(turn, id);
+        }
         return refused;
     }
 

@@ -398,6 +398,19 @@ final class SnapshotRequests {
         return null;
     }
 
+    /** Memory can't be loaded without a disk that its guest read there. The snapshot of the other disks stays. */
+    static void datastoreLost(StepDraft turn, DatastoreId lost) {
+        for (Snapshot snapshot : turn.snapshots().values()) {
+            if (!snapshot.due()
+                    && turn.vms().get(snapshot.vm()) instanceof Vm vm
+                    && vm.disks().stream()
+                            .anyMatch(disk ->
+                                    disk.datastore().equals(lost) && SnapshotHolds.memoryReads(snapshot, disk))) {
+                turn.change(new Change.PutSnapshot(snapshot.with(null)));
+            }
+        }
+    }
+
     /** With the VM its plan is gone, and nobody can go back to its snapshots. */
     static void removed(StepDraft turn, VmId vm) {
         Rejected never = removePlan(turn, vm);

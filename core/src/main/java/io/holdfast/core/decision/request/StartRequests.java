@@ -6,12 +6,10 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
-import io.holdfast.core.decision.placement.UnfinishedDisks;
-import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.GuestRestarts;
 import io.holdfast.core.decision.recovery.LiveMigrations;
+import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.RestartPlanning;
-import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Shutdown;
@@ -79,20 +77,14 @@ final class StartRequests {
         }
         Rejected rejected = Rejected.first(
                 Validation.range("graceMillis", request.graceMillis(), 0, Shutdown.LONGEST_GRACE_MILLIS),
-                turn.haFrozen() ? Rejected.frozen(vm.name()) : null,
                 SnapshotRequests.start(turn, vm),
                 DeviceRequests.boots(vm.atNextStart())
                         ? null
                         : reject(Rejected.Code.NOT_NOW, "disks", Refusal.REJECT_START_NO_DISK, vm.name()),
-                GuestFences.of(turn, vm.id()).order() instanceof GuestFence.Order order && order.holds()
-                        ? reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_HELD, vm.name(), order.actor())
-                        : null,
                 obstacle(turn, vm, run) instanceof String why
                         ? reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_RESTART, vm.name(), why)
                         : null,
-                vm.next() != null && GuestRestarts.whyNotChanged(turn, vm, run) instanceof Waiting full
-                        ? reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_RESTART_CHANGES, vm.name(), text(full))
-                        : null);
+                PlannedEnds.restart(turn, vm, run));
         if (rejected == null) {
             GuestRestarts.begin(turn, run, request.graceMillis(), request.kills());
         }
@@ -106,15 +98,7 @@ final class StartRequests {
                 && order.restart() == Shutdown.Restart.ASKED
                 && !run.migrating()
                 && !turn.recoveries.containsKey(vm.id());
-        if (busy != null && busy != Message.MOVE_NOT_RUNNING && !onlyRestarts) {
-            return busy.asArgument();
-        }
-        if (vm.hasPassthrough()
-                && vm.next() == null
-                && GuestRestarts.whyNotChanged(turn, vm, run) instanceof Waiting why) {
-            return text(why);
-        }
-        return UnfinishedDisks.why(turn, UnfinishedDisks.volumes(turn), vm) instanceof Waiting why ? text(why) : null;
+        return busy != null && busy != Message.MOVE_NOT_RUNNING && !onlyRestarts ? busy.asArgument() : null;
     }
 
     private static String text(Waiting why) {
