@@ -22,7 +22,7 @@ import java.nio.file.Path;
  * datastore.
  */
 public final class FileLeaseArea implements LeaseArea {
-    private static final String FILE_NAME = ".holdfast-leases";
+    public static final String FILE_NAME = ".holdfast-leases";
     private static final int CHUNK = 1 << 16;
     private static final int CLOSED = -1;
 

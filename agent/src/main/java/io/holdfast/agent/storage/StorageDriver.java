@@ -102,6 +102,11 @@ public interface StorageDriver {
         return Optional.empty();
     }
 
+    /** False: to open this disc would hang. Waits a few seconds at most. */
+    default boolean answers(Disc disc) {
+        return true;
+    }
+
     /** Whether this host sees only its own disk in the datastore's place. */
     default boolean bareMountPoint() {
         return false;

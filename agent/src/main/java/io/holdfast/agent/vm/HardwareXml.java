@@ -3,6 +3,7 @@ package io.holdfast.agent.vm;
 import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.storage.DiskSource;
+import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.vm.tuning.Shape;
@@ -16,9 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What kind of computer a domain is: machine, firmware, CD-ROM drive, mouse. */
 final class HardwareXml {
+    private static final Logger LOG = LoggerFactory.getLogger(HardwareXml.class);
+
     /** Intel's and AMD's. With one of them a guest can be a hypervisor. */
     static final List<String> HYPERVISOR_FEATURES = List.of("vmx", "svm");
 
@@ -161,15 +166,22 @@ final class HardwareXml {
                 .add(Virt.driveAddress(index).onlyIf(Virt.is(machine)));
     }
 
-    /** A disc that can't be optional is left out, unless a disk's lease shows that this host reaches its datastore. */
+    /**
+     * A disc that hangs or can't be optional is left out, unless a disk's lease shows that this host reaches its
+     * datastore.
+     */
     private static @Nullable Disc disc(StartVm start, Disc disc, Map<String, Datastore> datastores) {
         boolean besideDisk = start.getDisksList().stream()
                 .anyMatch(disk -> disk.getDatastoreId().equals(disc.getDatastoreId()));
-        return besideDisk
-                        || Drivers.of(disc.getDatastoreId(), datastores)
-                                .abilities()
-                                .optionalDiscs()
-                ? disc
-                : null;
+        StorageDriver driver = Drivers.of(disc.getDatastoreId(), datastores);
+        if (!besideDisk && !driver.answers(disc)) {
+            LOG.warn(
+                    "VM {} gets an empty drive: {}/{} does not answer",
+                    start.getVmName(),
+                    driver.sourceFolder(),
+                    disc.getVolume());
+            return null;
+        }
+        return besideDisk || driver.abilities().optionalDiscs() ? disc : null;
     }
 }

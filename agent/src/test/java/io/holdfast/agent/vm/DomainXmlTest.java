@@ -16,6 +16,7 @@ import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.SharedPath;
 import io.holdfast.protocol.agent.StartVm;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,5 +135,31 @@ class DomainXmlTest {
         assertThat(started(DiskFormat.DISK_RAW))
                 .contains("<target dev='vda' bus='virtio'/>")
                 .doesNotContain("scsi");
+    }
+
+    /** To open a pipe without a writer hangs, as a file on a dead mount does. */
+    @Test
+    void aVmStartsWithoutADiscThatHangs(@TempDir Path folder) throws Exception {
+        Path pipe = folder.resolve("hangs.iso");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        Files.createFile(folder.resolve("answers.iso"));
+        Datastore isos = Datastore.newBuilder()
+                .setSharedPath(SharedPath.newBuilder().setPath(folder.toString()))
+                .build();
+        StartVm.Builder start = StartVm.newBuilder().setVmId("vm1").setVmName("vm1");
+        start.getHardwareBuilder()
+                .setDrive(true)
+                .setDevices(GuestDevices.newBuilder().setWindows(true))
+                .setDisc(Disc.newBuilder().setDatastoreId("d").setVolume("hangs.iso"))
+                .setDrivers(Disc.newBuilder().setDatastoreId("d").setVolume("answers.iso"));
+        var environment = new DomainXml.Environment("h", true, "/qemu", "iqn", Map.of("d", isos), Map.of());
+        try {
+            assertThat(DomainXml.of(start.build(), environment))
+                    .contains("answers.iso")
+                    .doesNotContain("hangs.iso");
+        } finally {
+            new RandomAccessFile(pipe.toFile(), "rw").close();
+        }
     }
 }

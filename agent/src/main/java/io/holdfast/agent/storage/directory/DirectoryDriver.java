@@ -166,36 +166,46 @@ public record DirectoryDriver(Datastore datastore, NfsMounts mounts) implements 
         }
         Path file = PrivateFiles.refuseFolder(location()).resolve(name);
         Path real = PrivateFiles.refuse(file);
+        boolean linked = linked(file);
         for (Datastore other : all) {
             if (other.hasSharedPath()
-                    && mayHold(other, real)
-                    && same(
-                            disk,
-                            file,
-                            FileLeaseArea.file(Path.of(other.getSharedPath().getPath())))) {
+                    && isLeaseArea(file, linked, other.getSharedPath().getPath())) {
                 throw StorageDriver.refused(
                         disk, "is the lease area of datastore " + other.getDatastoreId() + "; use another volume");
             }
         }
+        // Also one whose directory has answered too late.
+        if (real.endsWith(FileLeaseArea.FILE_NAME)) {
+            throw StorageDriver.refused(disk, "is a lease area; use another volume");
+        }
         return name;
     }
 
-    /** The server of another export may be away, and must not hold up the disks here. */
-    private boolean mayHold(Datastore other, Path realFile) {
-        return !other.getSharedPath().hasNfs()
-                || other.equals(datastore)
-                || realFile.toString()
-                        .contains("/" + Path.of(other.getSharedPath().getPath()).getFileName() + "/");
+    private static boolean linked(Path file) {
+        try {
+            return Files.isSymbolicLink(file) || (int) Files.getAttribute(file, "unix:nlink") > 1;
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
-    private static boolean same(Disk disk, Path file, Path leases) {
-        try {
-            return file.equals(leases)
-                    || (Files.exists(file) && Files.exists(leases) && Files.isSameFile(file, leases));
-        } catch (IOException unreadable) {
-            throw StorageDriver.refused(
-                    disk, "can't be compared with the lease area " + leases + ": " + unreadable.getMessage());
+    /** Another directory may hang. Only a link can lead to its lease area, unless its path names this very file. */
+    private boolean isLeaseArea(Path file, boolean linked, String location) {
+        if (location.equals(sourceFolder())) {
+            Path leases = FileLeaseArea.file(location());
+            return file.equals(leases) || same(file, ForeignFiles.key(leases));
         }
+        return (linked || location.endsWith("/" + file.getFileName()))
+                && same(file, ForeignFiles.leaseKey(Path.of(location)));
+    }
+
+    private static boolean same(Path file, Optional<Object> key) {
+        return key.isPresent() && key.equals(ForeignFiles.key(file));
+    }
+
+    @Override
+    public boolean answers(Disc disc) {
+        return ForeignFiles.answers(location(), disc.getVolume());
     }
 
     @Override

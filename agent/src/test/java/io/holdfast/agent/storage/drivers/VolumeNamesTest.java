@@ -101,5 +101,21 @@ class VolumeNamesTest {
         assertThat(name(disk("a.img"), all.getFirst(), all)).isEqualTo("a.img");
         assertThatThrownBy(() -> name(disk("b.img"), all.getFirst(), all))
                 .hasMessageContaining("lease area of datastore other");
+        Files.createLink(store.resolve("c.img"), other.resolve(".holdfast-leases"));
+        assertThatThrownBy(() -> name(disk("c.img"), all.getFirst(), all))
+                .hasMessageContaining("lease area of datastore other");
+    }
+
+    /** Any call of the file system with this path throws, as it would hang on a dead mount. */
+    @Test
+    void anOrdinaryFileNeedsNoLookAtAnotherDirectory() throws IOException {
+        Datastore untouchable = Datastore.newBuilder()
+                .setSharedPath(SharedPath.newBuilder().setPath("/srv/\0"))
+                .build();
+        Datastore store = folder("store", directory);
+        Files.createFile(directory.resolve("a.img"));
+        for (String volume : List.of("a.img", "missing.img")) {
+            assertThat(name(disk(volume), store, List.of(untouchable, store))).isEqualTo(volume);
+        }
     }
 }
