@@ -247,4 +247,43 @@ class TemplatesTest {
             }
         }
     }
+
+    private void finish(String path, String body) {
+        agents.advance(Duration.ofSeconds(2));
+        String task = manager.post(path, body).body().path("taskId").asText();
+        until(() -> get("/tasks/" + task).hasNonNull("endedAt"));
+    }
+
+    private void revertBehindItsCustomization() {
+        deploy(201, "b", "");
+        awaitVolumes();
+        finish("/vms/b/snapshots", "{\"name\": \"fresh\"}");
+        start("b");
+        cluster.guestsAnswer();
+        awaitCustomization("b", "done");
+        finish("/vms/b/snapshots", "{\"name\": \"later\"}");
+        finish("/vms/b/snapshots/later/actions/revert?restart=true", "");
+        agents.advance(Duration.ofSeconds(5));
+        awaitCustomization("b", "done");
+        assertThat(agents.guestCommands).hasSize(1);
+        finish("/vms/b/snapshots/fresh/actions/revert?restart=true", "");
+    }
+
+    @Test
+    void revertedLinuxIsCustomizedAgain() {
+        template("");
+        revertBehindItsCustomization();
+        until(() -> agents.guestCommands.size() == 2);
+        awaitCustomization("b", "done");
+        agents.advance(Duration.ofSeconds(5));
+        assertThat(agents.guestCommands).hasSize(2);
+    }
+
+    @Test
+    void revertedWindowsIsAnAlarm() {
+        template("'windows': true");
+        revertBehindItsCustomization();
+        awaitCustomization("b", "failed");
+        until(() -> get("/alarms").toString().contains(ALARM));
+    }
 }

@@ -41,6 +41,7 @@ final class VmDeletion {
             }
             session.removed("volume.deleted", volume.name());
         }
+        VmEncryption.printOriginals(session, vm, "vm.plainOriginalLeft");
     }
 
     private static List<Api.Volume> volumes(Session session) {

@@ -52,10 +52,14 @@ final class VmEncryption implements Callable<Integer> {
     }
 
     static void printOriginals(Session session, Api.Vm vm) {
+        printOriginals(session, vm, "vm.plainOriginal");
+    }
+
+    static void printOriginals(Session session, Api.Vm vm, String words) {
         for (String original : vm.plainOriginals()) {
             session.forPeople()
                     .line(session.terminal()
-                            .paint(Style.WARNING, session.words().of("vm.plainOriginal", original)));
+                            .paint(Style.WARNING, session.words().of(words, original)));
         }
     }
 }

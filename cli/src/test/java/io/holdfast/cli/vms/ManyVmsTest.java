@@ -75,6 +75,15 @@ class ManyVmsTest {
     }
 
     @Test
+    void aDeletionNamesThePlainOriginalThatStays() {
+        server.text("GET /volumes", 200, "{\"items\": []}")
+                .text("GET /vms/a", 200, "{\"id\": \"v\", \"plainOriginals\": [\"a-disk0-old\"]}")
+                .text("DELETE /vms/v", 204, "");
+
+        assertThat(Run.of(server, "vm delete a --disks").out()).contains("volume delete a-disk0-old");
+    }
+
+    @Test
     void csvKeepsNamesAsText() {
         server.text("GET /vms", 200, """
                 {"items": [{"name": "a", "displayName": "网银, \\"新\\"", "state": "running", "cpuCores": 2,

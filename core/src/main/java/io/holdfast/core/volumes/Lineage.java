@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param replacedBy the shown id of the volume to which its data have moved; empty: it is no old copy
  * @param origin the plain file or LUN from which its data have moved; null: there is none
  * @param firstSizeBytes before it grew for the first time; 0: it is not known to have grown
+ * @param heirWasEncrypted the volume to which its data have moved is gone, and was encrypted
  */
 public record Lineage(
         String id,
@@ -20,11 +21,22 @@ public record Lineage(
         List<String> formerNames,
         String replacedBy,
         Volume.Source.@Nullable Copy origin,
-        long firstSizeBytes) {
+        long firstSizeBytes,
+        boolean heirWasEncrypted) {
     public static final Lineage NONE = new Lineage("", "", List.of(), "", null, 0);
 
     public Lineage {
         formerNames = List.copyOf(formerNames);
+    }
+
+    public Lineage(
+            String id,
+            String madeAs,
+            List<String> formerNames,
+            String replacedBy,
+            Volume.Source.@Nullable Copy origin,
+            long firstSizeBytes) {
+        this(id, madeAs, formerNames, replacedBy, origin, firstSizeBytes, false);
     }
 
     /** Of a volume that comes from no plain file, and is not known to have grown. */
@@ -38,6 +50,12 @@ public record Lineage(
     }
 
     Lineage grownFrom(long sizeBytes) {
-        return firstSizeBytes > 0 ? this : new Lineage(id, madeAs, formerNames, replacedBy, origin, sizeBytes);
+        return firstSizeBytes > 0
+                ? this
+                : new Lineage(id, madeAs, formerNames, replacedBy, origin, sizeBytes, heirWasEncrypted);
+    }
+
+    Lineage afterEncryptedHeir() {
+        return new Lineage(id, madeAs, formerNames, replacedBy, origin, firstSizeBytes, true);
     }
 }

@@ -84,6 +84,16 @@ public final class Succession {
                 .withLineage(new Lineage(id, madeAs, List.of(), old.shownId(), null, 0));
     }
 
+    /** The plain originals of an encrypted volume must stay known as such when its record goes. */
+    public static List<Volume> removed(Collection<Volume> all, Volume heir) {
+        return !heir.encrypted()
+                ? List.of()
+                : all.stream()
+                        .filter(old -> old.lineage().replacedBy().equals(heir.shownId()) && !old.encrypted())
+                        .map(old -> old.withLineage(old.lineage().afterEncryptedHeir()))
+                        .toList();
+    }
+
     /** An old copy that a VM gets for writing is a volume of its own from then on. */
     public static List<Volume> takenUp(Collection<Volume> all, @Nullable Vm before, Vm vm) {
         if (before != null && before.disks().equals(vm.disks())) {

@@ -22,7 +22,7 @@ public record Customization(
         Stage stage,
         long sinceMillis,
         @Nullable Words failure) {
-    /** Only the first leads to another one, but a failure can be dismissed. */
+    /** The first leads to the others. A failure can be dismissed, and a revert can undo a success. */
     public enum Stage {
         WAITING,
         DONE,

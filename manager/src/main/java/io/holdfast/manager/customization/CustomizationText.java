@@ -31,6 +31,9 @@ enum CustomizationText {
     UNCONFIRMED(
             "Windows has not confirmed it within an hour, and the answer file is deleted. Look at its console. Only a guest agent can confirm it.",
             "Windows 在一小时内未确认结果，应答文件已删除。请查看其控制台。只有安装了客户机代理才能确认。"),
+    REVERTED(
+            "A revert to an earlier snapshot may have undone it, and the answer file is deleted. Set name and address by hand, or make the VM again.",
+            "还原到较早的快照可能已撤销自定义，且应答文件已删除。请手动设置名称和地址，或重新创建虚拟机。"),
     EXPIRED(
             "The VM was not started within a week, and its answer file is deleted. Make the VM again.",
             "虚拟机在一周内未启动，其应答文件已删除。请重新创建虚拟机。");

@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.commit.Commits;
@@ -21,6 +22,9 @@ import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.records.Records;
+import io.holdfast.manager.tasks.Task;
+import io.holdfast.manager.tasks.TaskKind;
+import io.holdfast.manager.tasks.TaskStatus;
 import io.holdfast.manager.volumes.RunChanges;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.StandingAlarms;
@@ -128,7 +132,10 @@ public final class Customizer {
         if (loops.isEmpty() || !loops.stream().allMatch(loop -> loop.state().leading())) {
             watches.clear();
         } else {
-            records.current().all(KIND).forEach((id, wanted) -> {
+            Map<String, Customization> all = records.current().all(KIND);
+            List<TaskStatus> reverts =
+                    all.isEmpty() ? List.of() : frame.tasks().list(task -> task.kind() == TaskKind.REVERT);
+            all.forEach((id, wanted) -> {
                 VmId vm = new VmId(id);
                 ClusterLoop home = loops.stream()
                         .filter(loop -> loop.state().vms().containsKey(vm))
@@ -137,7 +144,7 @@ public final class Customizer {
                 if (home == null) {
                     orphan(loops, vm, wanted);
                 } else if (home.state().vms().get(vm) instanceof Vm present
-                        && look(home, present, wanted) instanceof Words trouble) {
+                        && look(home, present, wanted, reverts) instanceof Words trouble) {
                     alarmed.add(id);
                     alarms.raise(Message.ALARM_GUEST_CUSTOMIZATION, id, List.of(present.name(), trouble.asArgument()));
                 }
@@ -167,17 +174,60 @@ public final class Customizer {
     }
 
     /** Takes the next step, and gives what an alarm must say; null: nothing. */
-    private @Nullable Words look(ClusterLoop loop, Vm vm, Customization wanted) {
+    private @Nullable Words look(ClusterLoop loop, Vm vm, Customization wanted, List<TaskStatus> reverts) {
         Watch watch = watch(vm.id());
         if (wanted.stage() == Stage.WAITING) {
             advance(loop.state(), vm, wanted, watch);
         } else if (wanted.iso() != null) {
             removeIso(loop, vm.id(), wanted);
-        } else if (wanted.stage() == Stage.DISMISSED
-                || (wanted.stage() == Stage.DONE && older(wanted, SUCCESS_SHOWN))) {
+        } else if (wanted.stage() == Stage.DISMISSED) {
             forget(vm.id());
+        } else if (wanted.stage() == Stage.DONE) {
+            followReverts(loop.state(), vm.id(), wanted, reverts);
         }
         return trouble(wanted, watch);
+    }
+
+    /**
+     * A success is kept while a revert can undo it. The script for Linux does nothing where its work is still there.
+     */
+    private void followReverts(State state, VmId vm, Customization done, List<TaskStatus> reverts) {
+        List<TaskStatus> undoing = reverts.stream()
+                .filter(revert -> undoes(state, revert.task(), vm, done))
+                .toList();
+        if (undoing.stream().anyMatch(TaskStatus::over)) {
+            Customization next = done.windows()
+                    ? done.at(Stage.FAILED, frame.wallMillis(), CustomizationText.REVERTED.of())
+                    : done.at(Stage.WAITING, frame.wallMillis(), null);
+            watches.remove(vm);
+            change(vm, now -> now.equals(done) ? next : now);
+        } else if (undoing.isEmpty()
+                && older(done, SUCCESS_SHOWN)
+                && state.snapshots().values().stream()
+                        .noneMatch(each -> each.vm().equals(vm) && precedes(each, done))) {
+            forget(vm);
+        }
+    }
+
+    /** A task that a wrong clock has dated ahead would undo each success again. */
+    private boolean undoes(State state, Task revert, VmId vm, Customization done) {
+        return revert.subject().id().equals(vm.value())
+                && revert.startedMillis() > done.sinceMillis()
+                && revert.startedMillis() <= frame.wallMillis()
+                && mayPrecede(state, vm, revert.detail(), done);
+    }
+
+    /** A task that has ended keeps only the title of its snapshot, which may be deleted by now. */
+    private static boolean mayPrecede(State state, VmId vm, String title, Customization done) {
+        return state.snapshots().values().stream()
+                .filter(each -> each.vm().equals(vm) && each.title().equals(title))
+                .min(Snapshot.IN_ORDER)
+                .map(oldest -> precedes(oldest, done))
+                .orElse(true);
+    }
+
+    private static boolean precedes(Snapshot snapshot, Customization done) {
+        return snapshot.takenWallMillis() <= done.sinceMillis();
     }
 
     private void advance(State state, Vm vm, Customization wanted, Watch watch) {

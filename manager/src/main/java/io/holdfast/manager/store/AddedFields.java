@@ -22,6 +22,7 @@ import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.ReservePolicy;
+import io.holdfast.core.volumes.Lineage;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
@@ -65,7 +66,8 @@ final class AddedFields {
                     Volume.class,
                     "lineage",
                     "{\"id\":\"\",\"madeAs\":\"\",\"formerNames\":[],\"replacedBy\":\"\",\"origin\":null,"
-                            + "\"firstSizeBytes\":0}"),
+                            + "\"firstSizeBytes\":0,\"heirWasEncrypted\":false}"),
+            Field.of(Lineage.class, "heirWasEncrypted", "false"),
             Field.of(Snapshot.class, "displayName", "\"\""),
             Field.of(Snapshot.class, "description", "\"\""),
             Field.of(Snapshot.class, "rank", "0"),

@@ -8,6 +8,7 @@ import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Topic;
+import io.holdfast.core.volumes.Volume;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,9 +19,12 @@ final class EncryptionCheck {
 
     static List<Check> of(StepDraft turn) {
         List<Vm> vms = turn.vms().values().stream().filter(Vm::encrypted).toList();
-        if (vms.isEmpty()) {
-            return List.of();
-        }
+        Stream<String> originals = Stream.concat(
+                EncryptedVms.plainOriginals(turn.volumes().values()).values().stream()
+                        .flatMap(List::stream),
+                turn.volumes().values().stream()
+                        .filter(old -> old.lineage().heirWasEncrypted())
+                        .map(Volume::name));
         return Stream.of(
                         line(
                                 Mark.PROBLEM,
@@ -32,11 +36,7 @@ final class EncryptionCheck {
                                 Mark.WARNING,
                                 Finding.PARTLY_ENCRYPTED,
                                 vms.stream().filter(EncryptedVms::partial).map(Vm::name)),
-                        line(
-                                Mark.WARNING,
-                                Finding.PLAIN_ORIGINALS,
-                                EncryptedVms.plainOriginals(turn.volumes().values()).values().stream()
-                                        .flatMap(List::stream)))
+                        line(Mark.WARNING, Finding.PLAIN_ORIGINALS, originals))
                 .flatMap(Optional::stream)
                 .toList();
     }

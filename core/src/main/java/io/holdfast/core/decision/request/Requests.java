@@ -251,7 +251,7 @@ public final class Requests {
         Rejected refused = turn.datastores().containsKey(id) ? InUse.guests(turn, id) : unknownDatastore(id);
         for (Volume volume : turn.volumes().values()) {
             if (refused == null && volume.datastore().equals(id)) {
-                turn.change(new Change.RemoveVolume(volume.id()));
+                VolumeRequests.remove(turn, volume);
             }
         }
         if (refused == null) {

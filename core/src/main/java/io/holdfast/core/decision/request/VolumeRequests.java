@@ -17,6 +17,7 @@ import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.core.volumes.VolumeIdentity;
@@ -282,9 +283,14 @@ final class VolumeRequests {
                 return reject(Rejected.Code.NOT_NOW, "volume", Refusal.REJECT_VOLUME_READ, volume.name(), other.name());
             }
         }
-        turn.change(new Change.RemoveVolume(id));
+        remove(turn, volume);
         LeftoverSnapshots.gone(turn, volume::is);
         return null;
+    }
+
+    static void remove(StepDraft turn, Volume volume) {
+        Succession.removed(turn.volumes().values(), volume).forEach(turn::put);
+        turn.change(new Change.RemoveVolume(volume.id()));
     }
 
     /**
