@@ -81,7 +81,7 @@ public final class Table {
     private static String csvLine(List<String> texts) {
         return texts.stream()
                 // A spreadsheet would run it as a formula.
-                .map(text -> text.matches("\\s*[-=+@－＝＋＠].*") ? "'" + text : text)
+                .map(text -> text.matches("(?sU)\\s*[-=+@－＝＋＠].*") ? "'" + text : text)
                 .map(text -> text.matches("[^\",;]*") ? text : '"' + text.replace("\"", "\"\"") + '"')
                 .collect(Collectors.joining(","));
     }

@@ -44,4 +44,9 @@ class TableTest {
         assertThat(DisplayWidth.cut("short", 7)).isEqualTo("short");
         assertThat(DisplayWidth.of("e\u0301")).isEqualTo(1);
     }
+
+    @Test
+    void aFormulaIsKnownByItsBeginningAlone() {
+        assertThat(Table.of("CONTACT").row("=1+1\u2028x").csv().getLast()).startsWith("'=");
+    }
 }

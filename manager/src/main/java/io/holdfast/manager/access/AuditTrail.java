@@ -57,6 +57,9 @@ public final class AuditTrail {
     private static final int KEYLESS_LENGTH = 64;
     private static final Set<String> SECRET = Set.of(
             "password", "present", "link", "token", "code", "key", "secret", "userdata", "clientdata", "attestation");
+    /** A private key, or a recovery key, even a mistyped one. */
+    private static final Pattern KEY_TEXT = Pattern.compile("PRIVATE KEY-----|(?is:HFRK1.{64})");
+
     /** The server of an address that holds no login. Its path and its query may be secrets. */
     private static final Pattern SERVER = Pattern.compile("(https?://[\\w.:\\[\\]-]{1,255})([/?#][^@]*)?");
 
@@ -257,8 +260,7 @@ public final class AuditTrail {
     /** A request's body as people may see it. */
     public static JsonNode withoutSecrets(byte[] body) {
         try {
-            JsonNode request = RequestJson.READER.readTree(body);
-            hide(request);
+            JsonNode request = shown(RequestJson.READER.readTree(body));
             String text = request.toString();
             return text.length() <= LONGEST_TEXT * 4 ? request : TextNode.valueOf(cut(text));
         } catch (IOException noJson) {
@@ -282,6 +284,10 @@ public final class AuditTrail {
 
     private static void hide(JsonNode node) {
         if (node instanceof ObjectNode object) {
+            object.remove(object.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(AuditTrail::holdsKey)
+                    .toList());
             for (Iterator<Map.Entry<String, JsonNode>> fields = object.fields(); fields.hasNext(); ) {
                 Map.Entry<String, JsonNode> field = fields.next();
                 String name = field.getKey().toLowerCase(Locale.ROOT);
@@ -306,11 +312,15 @@ public final class AuditTrail {
 
     private static JsonNode shown(JsonNode value) {
         hide(value);
-        if (value.isTextual() && value.asText().contains("PRIVATE KEY-----")) {
+        if (value.isTextual() && holdsKey(value.asText())) {
             return TextNode.valueOf("…");
         }
         // The cut comes last: it could take away the sign by which a login is known.
         return value.isTextual() ? TextNode.valueOf(cut(withoutLogin(value.asText()))) : value;
+    }
+
+    private static boolean holdsKey(String text) {
+        return KEY_TEXT.matcher(text).find();
     }
 
     /** People write passwords into addresses. */

@@ -143,7 +143,7 @@ public final class WebCertificate {
      */
     public void install(String certificates, String keyText) throws GeneralSecurityException, DeposedException {
         // One file may hold both, and only the key is sealed.
-        String chain = PemKeyStore.onlyCertificates(certificates);
+        String chain = PemKeyStore.chain(certificates, keyText);
         String key = PemKeyStore.onlyKey(keyText);
         PemKeyStore.of(chain, key);
         X509Certificate first = PemKeyStore.certificates(chain).getFirst();

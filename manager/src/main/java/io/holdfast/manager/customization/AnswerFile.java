@@ -52,7 +52,7 @@ final class AnswerFile {
                         + value("Prefix", address.ipv6() ? "::/0" : "0.0.0.0/0");
         String settings = element(address.ipv6() ? "Ipv6Settings" : "Ipv4Settings", "", value("DhcpEnabled", "false"))
                 + adapter
-                + element("UnicastIpAddresses", "", addresses(List.of(address.plain())))
+                + element("UnicastIpAddresses", "", addresses(List.of(address.address())))
                 + element("Routes", "", element("Route", ADD, route));
         String servers = element("DNSServerSearchOrder", "", addresses(address.nameServers()));
         return component("TCPIP", interfaces(settings))

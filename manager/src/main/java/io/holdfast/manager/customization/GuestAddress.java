@@ -17,7 +17,14 @@ public record GuestAddress(String address, String gateway, List<String> nameServ
     private static final String LITERAL = "[0-9]+([.][0-9]+){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*";
 
     public GuestAddress {
-        nameServers = List.copyOf(nameServers);
+        address = unpadded(address);
+        gateway = unpadded(gateway);
+        nameServers = nameServers.stream().map(GuestAddress::unpadded).toList();
+    }
+
+    /** Java reads 010 as ten, and a guest's tools read it as eight. */
+    private static String unpadded(String text) {
+        return text.replaceAll("\\b0+\\B", "");
     }
 
     /** @throws ProblemException a field is no address */
@@ -58,11 +65,6 @@ public record GuestAddress(String address, String gateway, List<String> nameServ
 
     String withoutPrefix() {
         return address.substring(0, address.indexOf('/'));
-    }
-
-    /** A shell would read the prefix length 024 as octal. */
-    String plain() {
-        return withoutPrefix() + "/" + prefixBits();
     }
 
     private int prefixBits() {

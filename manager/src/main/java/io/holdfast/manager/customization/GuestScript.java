@@ -43,7 +43,7 @@ final class GuestScript {
                 wanted.hostName(),
                 wanted.domain(),
                 vm.nics().stream().map(Nic::mac).collect(Collectors.joining(" ")),
-                address == null ? "" : address.plain(),
+                address == null ? "" : address.address(),
                 address == null ? "" : address.gateway(),
                 address == null ? "" : String.join(" ", address.nameServers()));
     }

@@ -93,8 +93,9 @@ public final class EncryptionFeature {
         String key = fields.text("clientKey");
         fields.end();
         try {
-            KeyStore _ = PemKeyStore.of(certificate, key);
-            return new KeyServer(addresses, authority, certificate, frame.box().seal(PemKeyStore.onlyKey(key)));
+            String chain = PemKeyStore.chain(certificate, key);
+            KeyStore _ = PemKeyStore.of(chain, key);
+            return new KeyServer(addresses, authority, chain, frame.box().seal(PemKeyStore.onlyKey(key)));
         } catch (GeneralSecurityException wrong) {
             throw unusable("clientKey", wrong);
         }

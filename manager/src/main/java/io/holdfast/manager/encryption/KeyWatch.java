@@ -3,9 +3,12 @@ package io.holdfast.manager.encryption;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.keys.KeyCustody;
+import io.holdfast.manager.keys.KeyServer;
 import io.holdfast.manager.keys.KeySettings;
 import io.holdfast.manager.keys.PeerKeys;
 import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.pki.PemKeyStore;
+import io.holdfast.manager.pki.Validity;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.DeposedException;
@@ -13,7 +16,12 @@ import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.StandingAlarms;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +33,7 @@ final class KeyWatch {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
     private static final String KEYS = "keys";
     private static final String SERVER = "key-server";
+    private static final String CERTIFICATE = "kmip";
 
     private final Frame frame;
     private final KeyCustody custody;
@@ -68,7 +77,36 @@ final class KeyWatch {
         } else {
             alarms.clear(SERVER);
         }
+        Instant ends = certificatesEnd();
+        if (ends.isBefore(Instant.ofEpochMilli(frame.wallMillis()).plus(Validity.WARNING))) {
+            alarms.raise(
+                    Message.ALARM_CERTIFICATE,
+                    CERTIFICATE,
+                    List.of("KMIP", LocalDate.ofInstant(ends, ZoneOffset.UTC).toString()));
+        } else {
+            alarms.clear(CERTIFICATE);
+        }
         return closed;
+    }
+
+    /** The end of the client's certificate, or of the last of the server's authorities if that comes sooner. */
+    private Instant certificatesEnd() {
+        if (!(custody.settings() instanceof KeySettings now && now.source().server() instanceof KeyServer server)) {
+            return Instant.MAX;
+        }
+        try {
+            Instant own = PemKeyStore.certificates(server.clientCertificate())
+                    .getFirst()
+                    .getNotAfter()
+                    .toInstant();
+            return PemKeyStore.certificates(server.caCertificate()).stream()
+                    .map(each -> each.getNotAfter().toInstant())
+                    .max(Comparator.naturalOrder())
+                    .filter(own::isAfter)
+                    .orElse(own);
+        } catch (GeneralSecurityException unreadable) {
+            return Instant.MAX; // The alarm about the server tells that.
+        }
     }
 
     /** Null: none is known. */

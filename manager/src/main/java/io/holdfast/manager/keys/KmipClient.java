@@ -16,6 +16,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,6 +176,22 @@ final class KmipClient {
             socket.setSSLParameters(parameters);
             socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
             return talk.over(socket);
+        } catch (IOException failed) {
+            throw explained(failed);
+        }
+    }
+
+    /** A server just hangs up on a certificate that has ended. It is tried all the same: this clock may be wrong. */
+    private IOException explained(IOException failed) throws GeneralSecurityException {
+        X509Certificate own =
+                PemKeyStore.certificates(server.clientCertificate()).getFirst();
+        try {
+            own.checkValidity();
+            return failed;
+        } catch (CertificateException invalid) {
+            return new IOException("the client certificate is valid only from "
+                    + own.getNotBefore().toInstant() + " until "
+                    + own.getNotAfter().toInstant() + " (" + failed.getMessage() + ")");
         }
     }
 }

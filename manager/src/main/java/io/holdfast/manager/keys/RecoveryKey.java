@@ -5,10 +5,13 @@ import io.holdfast.manager.store.SecretBox;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A private key that people keep. Holdfast stores only its public half, which seals keys but opens none. */
 public final class RecoveryKey {
     private static final String PREFIX = "HFRK1";
+    private static final Pattern KEY = Pattern.compile(PREFIX + "([0-9A-F]{64})[0-9A-F]{8}");
     private static final int CHECK_BYTES = 4;
     private static final int ID_BYTES = 6;
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -25,13 +28,13 @@ public final class RecoveryKey {
         return new RecoveryKey(Wrapping.random());
     }
 
-    /** Case, blanks and dashes do not count. The refusal never repeats what was typed. */
+    /** Case, blanks, dashes and the text around it do not count. The refusal never repeats what was typed. */
     public static RecoveryKey read(String typed) {
-        // The dash comes first: before a dash, Java takes \v for the vertical tab alone.
-        String text = typed.replaceAll("[-\\h\\v]", "").toUpperCase(Locale.ROOT);
-        if (text.matches(PREFIX + "[0-9A-F]{72}")) {
-            RecoveryKey key = new RecoveryKey(HEX.parseHex(text, PREFIX.length(), text.length() - 2 * CHECK_BYTES));
-            if (text.endsWith(key.check())) {
+        Matcher found =
+                KEY.matcher(typed.replaceAll("[\\p{Pd}\\p{Cf}\\h\\v]", "").toUpperCase(Locale.ROOT));
+        while (found.find()) {
+            RecoveryKey key = new RecoveryKey(HEX.parseHex(found.group(1)));
+            if (found.group().endsWith(key.check())) {
                 return key;
             }
         }

@@ -13,8 +13,10 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -89,6 +91,32 @@ public final class PemKeyStore {
         }
         store.setKeyEntry("web", read, new char[0], certificates.toArray(Certificate[]::new));
         return store;
+    }
+
+    /** The certificates of a text in the order of TLS: that of this key, and then each one's issuer. */
+    public static String chain(String pem, String key) throws GeneralSecurityException {
+        List<X509Certificate> left = new ArrayList<>(certificates(onlyCertificates(pem)));
+        PKCS8EncodedKeySpec secret = new PKCS8EncodedKeySpec(bytes(key));
+        Predicate<X509Certificate> follows = each -> belongs(each, secret);
+        StringBuilder sorted = new StringBuilder();
+        while (!left.isEmpty()) {
+            X509Certificate next = left.stream().filter(follows).findFirst().orElseGet(left::getFirst);
+            left.remove(next);
+            sorted.append(block("CERTIFICATE", Base64.getEncoder().encodeToString(next.getEncoded())));
+            follows = each -> each.getSubjectX500Principal().equals(next.getIssuerX500Principal());
+        }
+        return sorted.toString();
+    }
+
+    private static boolean belongs(X509Certificate certificate, PKCS8EncodedKeySpec key) {
+        try {
+            return isPair(
+                    certificate,
+                    KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
+                            .generatePrivate(key));
+        } catch (GeneralSecurityException otherAlgorithm) {
+            return false;
+        }
     }
 
     private static byte[] bytes(String pem) throws GeneralSecurityException {

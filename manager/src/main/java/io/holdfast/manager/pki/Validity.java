@@ -6,6 +6,9 @@ import java.time.Instant;
 
 /** From when until when a certificate is valid. */
 public record Validity(Instant begins, Instant ends) {
+    /** So long before its end a certificate is an alarm: time for a change in any company. */
+    public static final Duration WARNING = Duration.ofDays(60);
+
     /** Of the certificates of hosts and nodes. They are renewed when a third of it is left. */
     static final Duration LEAF_LIFE = Duration.ofDays(365);
 

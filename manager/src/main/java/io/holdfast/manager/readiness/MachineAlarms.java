@@ -8,7 +8,7 @@ import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.leadership.NodeList;
 import io.holdfast.manager.leadership.SupervisorWatch;
-import java.time.Duration;
+import io.holdfast.manager.pki.Validity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class MachineAlarms {
     /** What a certificate and a log can bear; a busy machine's report is late by less. */
     private static final long CLOCK_MILLIS = 10_000;
-    /** So long before its end a certificate is an alarm: time for a change in any company. */
-    private static final long CERTIFICATE_MILLIS = Duration.ofDays(60).toMillis();
 
     private final HostSights hosts;
     private final OwnFiles files;
@@ -98,7 +96,7 @@ final class MachineAlarms {
     }
 
     private void certificate(List<Alarm> found, String subject, String name, @Nullable Long ends, long wallMillis) {
-        if (ends != null && ends - wallMillis < CERTIFICATE_MILLIS) {
+        if (ends != null && ends - wallMillis < Validity.WARNING.toMillis()) {
             add(found, Message.ALARM_CERTIFICATE, subject, List.of(name, day(ends)), wallMillis);
         }
     }

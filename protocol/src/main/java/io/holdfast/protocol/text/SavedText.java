@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -26,6 +27,9 @@ public final class SavedText {
 
     private static final Pattern QUOTED = Pattern.compile("\\h*+[\\w.-]++[\\h=:]++(\"[^\"]*+\"|'[^']*+')\\h*+");
 
+    /** In hex: a sequence, its length, and how its first member begins. */
+    private static final Pattern DER = Pattern.compile("30(?:[0-7].|80|81..|82....)(30|02010[013])");
+
     private SavedText() {}
 
     /**
@@ -39,11 +43,11 @@ public final class SavedText {
             String text =
                     encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             if (text.indexOf('\0') >= 0) {
-                throw noText(file);
+                throw noText(file, bytes);
             }
             return plain(text);
         } catch (CharacterCodingException other) {
-            throw noText(file);
+            throw noText(file, bytes);
         }
     }
 
@@ -146,7 +150,16 @@ public final class SavedText {
         return (first == 0xFE && second == 0xFF) || first == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
-    private static IOException noText(Path file) {
+    private static IOException noText(Path file, byte[] bytes) {
+        Matcher der = DER.matcher(HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 8)));
+        if (der.lookingAt()) {
+            String form = switch (der.group(1)) {
+                case "30" -> "a certificate in DER form; convert it with: openssl x509 -inform der";
+                case "020103" -> "a PKCS #12 file; convert it with: openssl pkcs12 -nodes";
+                default -> "a key in DER form; convert it with: openssl pkey -inform der";
+            };
+            return new IOException(file + " looks like " + form + " -in FILE -out NEW.pem");
+        }
         return new IOException(file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -71,5 +72,20 @@ class SavedTextTest {
                 .hasMessageContaining("4 MiB");
         assertThatThrownBy(() -> SavedText.properties(saved("a=C:\\users", "UTF-8")))
                 .hasMessageContainingAll("saved", "backslash");
+    }
+
+    @Test
+    void binaryCertificatesAndKeysAreNamedWithTheirConversion() throws IOException {
+        for (var form : Map.of(
+                        "308203003082",
+                        "openssl x509",
+                        "30820900020103",
+                        "openssl pkcs12",
+                        "308187020100",
+                        "openssl pkey")
+                .entrySet()) {
+            Path file = Files.write(folder.resolve("binary"), HexFormat.of().parseHex(form.getKey()));
+            assertThatThrownBy(() -> SavedText.read(file)).hasMessageContaining(form.getValue());
+        }
     }
 }
