@@ -460,4 +460,17 @@ class SnapshotTest {
                 .extracting(Rejected::message)
                 .isEqualTo(Refusal.REJECT_SNAPSHOT_NO_SETTINGS);
     }
+
+    @Test
+    void halfRevertedDisksAreNotCopiedUntilTheRevertIsGivenUp() {
+        taken(FIRST);
+        world.diskWorkFails = true;
+        assertThat(ask(new Request.RevertToSnapshot(FIRST))).isNull();
+        untilOff();
+        Request clone = new Request.AddVolume(
+                copyAt(FIRST).madeOf(new Volume.Source.Copy(FakeHost.SECOND, "web.qcow2", DiskFormat.QCOW2)));
+        assertThat(ask(clone)).isEqualTo(Refusal.REJECT_SNAPSHOT_HALF);
+        assertThat(ask(new Request.GiveUpRevert(FIRST))).isNull();
+        assertThat(ask(clone)).isNull();
+    }
 }

@@ -86,8 +86,9 @@ public final class OvaExport {
                 || BackupTasks.unfinished(state, now)) {
             throw ProblemException.refused(
                     "export-not-off",
-                    vm.name() + " runs, or its disks are being worked on. Export it when it is off, or export a clone.",
-                    vm.name() + " 正在运行，或其磁盘正在处理中。请在关机后导出，或导出它的克隆。");
+                    vm.name()
+                            + " runs, or its disks are being worked on. Export it when it is off and that work is finished. If it must run on, export a clone.",
+                    vm.name() + " 正在运行，或其磁盘正在处理中。请在关机且处理完成后导出。如果它必须继续运行，请导出它的克隆。");
         }
         return placement == null ? 0 : placement.highestRun();
     }

@@ -133,6 +133,10 @@ final class VolumeRequests {
                         SnapshotRequests.working(turn, vm),
                         reject(Rejected.Code.NOT_NOW, "source", Refusal.REJECT_COPY_RUNS, copy.volume(), vm.name()));
             }
+            // A copy's guest would see what this one may not, such as disks that are half reverted.
+            if (SharedVolumes.has(turn, vm, read) && SnapshotRequests.start(turn, vm) instanceof Rejected unfit) {
+                return unfit;
+            }
         }
         return Rejected.first(
                 Unverified.refusal(turn, copy.datastore(), copy.volume()), usable(turn, source, true, false));
