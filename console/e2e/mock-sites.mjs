@@ -82,9 +82,20 @@ const plans = [
   }),
 ];
 
+const replicas = plans[0].replication.vms.map(({ name, points, pointAt }) => ({
+  id: name,
+  name,
+  plan: "shop",
+  site: "east",
+  whole: false,
+  points: [...points, pointAt],
+}));
+
 export function answer({ method, path }) {
   if (method !== "GET") return undefined;
-  return { "/peer-sites": { items: [site] }, "/recovery-plans": { items: plans } }[path];
+  return { "/peer-sites": { items: [site] }, "/recovery-plans": { items: plans }, "/replicas": { items: replicas } }[
+    path
+  ];
 }
 
 export const dialogs = {

@@ -141,8 +141,18 @@ async function part() {
   await east.manager.vmIs("web", "running");
 }
 
+async function recover() {
+  await west.action("recover", west.row("web"));
+  await west.fill({ "sites.newName": "copy" });
+  await west.picture("sites-recover");
+  await west.submit("Replicas POST /vms/{vm}/actions/recover");
+  await west.manager.until("/vms", ({ items }) =>
+    items.some(({ name, state }) => name === "copy" && state === "running"),
+  );
+}
+
 try {
-  for (const trial of [pair, replicate, witness, replica, drill, switchOver, confirmHome, failover, part]) {
+  for (const trial of [pair, replicate, witness, replica, drill, switchOver, confirmHome, failover, part, recover]) {
     const began = Date.now();
     await trial();
     assert.deepEqual(errors, [], "the page has thrown");

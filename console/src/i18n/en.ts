@@ -202,7 +202,7 @@ export const en = {
     unprotected: "not protected",
     unverified: "unverified",
     replica: "replica",
-    replicaMeans: "This is a replica of a VM at a peer site. Only its recovery plan starts or changes it.",
+    replicaMeans: "This is a replica of a VM at a peer site. It starts by its plan, or when you recover it.",
     weakProof: "weak proof: its host has no watchdog",
   },
   volume: {

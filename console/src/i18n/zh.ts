@@ -203,7 +203,7 @@ export const zh: Texts = {
     unprotected: "未受保护",
     unverified: "未核对",
     replica: "容灾副本",
-    replicaMeans: "这是对端站点某台虚拟机的容灾副本。只有它的恢复计划才能启动或修改它。",
+    replicaMeans: "这是对端站点某台虚拟机的容灾副本。可通过恢复计划启动它，或单独恢复它。",
     weakProof: "证明较弱：所在主机没有看门狗",
   },
   volume: {

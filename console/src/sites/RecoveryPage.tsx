@@ -9,6 +9,7 @@ import { useFormats } from "../i18n/format";
 import type { Light } from "../model/types";
 import { useCells } from "./cells";
 import { PlanPanel } from "./PlanPanel";
+import { Replicas } from "./Replicas";
 import { editPlan, editSite, siteActions } from "./siteActions";
 import { type Site, usePlans, useSites } from "./sites";
 import "./sites.css";
@@ -53,6 +54,7 @@ export function RecoveryPage() {
           <PlanPanel key={plan.name} plan={plan} />
         ))}
         {plans.data?.length === 0 ? <p className="muted">{t("sites.noPlans")}</p> : null}
+        <Replicas />
       </div>
     </div>
   );

@@ -8,7 +8,7 @@ import { useWords } from "../common/Words";
 import { type DialogOf, loadPlans, type Plan, useSites } from "./sites";
 
 type Kept = "name" | "site" | "groups" | "rpoSeconds" | "witness" | "datastore" | "drillNetwork" | "waitSeconds";
-type Typed = Pick<Plan, Kept> & { networks?: string; addresses?: string };
+type Typed = Pick<Plan, Kept | "stayOff"> & { networks?: string; addresses?: string };
 
 const pairs = (typed = "") =>
   typed
@@ -24,7 +24,8 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
   async function save({ name, networks, addresses, ...rest }: Typed) {
     // A PUT would replace that plan, also one on backups.
     if (!plan && (await loadPlans()).some((other) => other.name === name)) throw new Error(t("sites.taken"));
-    const body = { ...rest, networks: pairs(networks), addresses: pairs(addresses?.toLowerCase()) };
+    const stayOff = rest.stayOff?.filter((vm) => rest.groups.some(({ vms }) => vms.includes(vm)));
+    const body = { ...rest, stayOff, networks: pairs(networks), addresses: pairs(addresses?.toLowerCase()) };
     unwrap("recovery plan", await client.PUT("/recovery-plans/{plan}", { params: { path: { plan: name } }, body }));
     return t("sites.saved", { name });
   }
@@ -50,6 +51,7 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
         </Form.Item>
       </div>
       <Groups />
+      <StayOff />
       <div className="site-fields">
         <Form.Item name="rpoSeconds" label={t("sites.rpoSeconds")} extra={t("sites.rpoHint")} rules={required}>
           <InputNumber precision={0} />
@@ -67,6 +69,16 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
         <Checkbox>{t("sites.useWitness")}</Checkbox>
       </Form.Item>
     </FormDialog>
+  );
+}
+
+function StayOff() {
+  const { t } = useWords();
+  const names = Form.useWatch<Plan["groups"] | undefined>("groups")?.flatMap((group) => group?.vms ?? []);
+  return (
+    <Form.Item name="stayOff" label={t("sites.stayOff")}>
+      <Select mode="multiple" options={names?.map((value) => ({ value }))} />
+    </Form.Item>
   );
 }
 

@@ -210,6 +210,7 @@ export const FailoverDialog = following(function Failover(props) {
       <Alert type={hasProof ? "info" : "error"} showIcon title={t(proof, { site })} description={t(`${proof}Means`)} />
       {answers ? <Alert type="warning" showIcon title={t("sites.stillAnswers", { site })} /> : null}
       <PointChoice plan={plan} isReal />
+      {plan.stayOff?.length ? <p>{t("sites.staysOff", { names: plan.stayOff.join(", ") })}</p> : null}
       {hasProof ? null : (
         <p>
           <Checkbox checked={isSure} onChange={({ target }) => setSure(target.checked)}>

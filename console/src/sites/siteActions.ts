@@ -7,7 +7,7 @@ import { SiteDialog, WitnessDialog } from "./SiteDialog";
 import { isStandby, type Plan, type Site } from "./sites";
 
 /** An action by the key of its text. */
-const named = (key: string, group: string) =>
+export const named = (key: string, group: string) =>
   ({
     key,
     group,

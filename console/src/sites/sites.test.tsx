@@ -1,4 +1,4 @@
-import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import type { Schemas } from "../api/client";
 import { managerAnswers, press, type } from "../testing/manager";
@@ -23,18 +23,22 @@ const settings = {
   drillNetwork: "island",
   networks: ["a=b", "c=d"],
   addresses: [],
+  stayOff: ["web"],
 };
 
 async function showPlan(change: Partial<Schemas["PlanReplication"]>) {
   const replication = { role: "standby", ageMillis: 4000, problems: [], vms: [db, web], runs: [], ...change };
   const writes = managerAnswers({
     "GET /recovery-plans": { items: [{ ...settings, name: "shop", replication }] },
+    "GET /replicas": { items: [{ id: "1", name: "files", plan: "", points: [at("09:00:07"), at("10:30:00")] }] },
     "GET /peer-sites": { items: [{ name: "east", state: "unreachable" }] },
   });
   await show(<RecoveryPage />);
   await screen.findByText("shop");
   return writes;
 }
+
+const openPlanMenu = () => fireEvent.click(within(screen.getByRole("region", { name: "shop" })).getByText("Actions"));
 
 const isReady = () => !document.querySelector<HTMLButtonElement>('[type="submit"]')?.disabled;
 
@@ -68,7 +72,7 @@ it.each([
   [/:04/, at("10:00:04.500")],
 ])("a repeated failover takes other points only when they are chosen: %s", async (choice, before) => {
   const writes = await showPlan({ role: "primary", vms: [vm("db"), web] });
-  await press("Actions");
+  openPlanMenu();
   await press("Repeat failover");
   fireEvent.mouseDown(await screen.findByRole("combobox"));
   fireEvent.click(await screen.findByText(choice, { selector: ".ant-select-item-option-content" }));
@@ -80,9 +84,24 @@ it.each([
   );
 });
 
+it("a replica without a plan is recovered from the chosen point, as a new VM", async () => {
+  const writes = await showPlan({});
+  await press("Recover VM");
+  fireEvent.mouseDown(await screen.findByRole("combobox"));
+  fireEvent.click(await screen.findByText(/:07/, { selector: ".ant-select-item-option-content" }));
+  type(/new VM named/, "clean");
+  await screen.findByText(/disconnected network adapters/);
+  await press("Recover VM");
+  await waitFor(() =>
+    expect(writes).toEqual([
+      ["POST /vms/1/actions/recover", { before: at("09:00:07"), newName: "clean", start: true }],
+    ]),
+  );
+});
+
 it("an edit keeps every setting of the plan", async () => {
   const writes = await showPlan({ role: "primary" });
-  await press("Actions");
+  openPlanMenu();
   await press("Edit plan");
   await press("Save");
   await waitFor(() => expect(writes).toEqual([["PUT /recovery-plans/shop", settings]]));

@@ -16,7 +16,7 @@ export interface DialogOf<T> {
   onClose: () => void;
 }
 
-const refetchInterval = 2000;
+export const refetchInterval = 2000;
 
 export const useSites = () =>
   useQuery({

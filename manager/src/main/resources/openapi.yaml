@@ -3193,7 +3193,7 @@ paths:
     delete:
       operationId: deleteRecoveryPlan
       x-role: administrator
-      summary: Remove a recovery plan. Its virtual machines stay, and so do their replicas, which never start.
+      summary: Remove a recovery plan. Its virtual machines stay, and so do their replicas, which can be recovered.
       parameters: [{name: force, in: query, description: 'Of a plan with a site: without the consent of that site, which is lost for good', schema: {type: boolean}}]
       responses:
         '204': {description: Done}
@@ -3292,6 +3292,33 @@ paths:
             example: {confirm: shop}
       responses:
         '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /replicas:
+    get:
+      operationId: listReplicas
+      x-role: viewer
+      x-scope: cluster
+      summary: The replicas at this site with their points, also those without a plan
+      parameters: [{name: cluster, in: query, schema: {type: string}}]
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Replica'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/recover:
+    parameters: [{name: vm, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: recoverReplica
+      x-role: administrator
+      x-scope: cluster
+      summary: Make an ordinary virtual machine of a replica. The rest of its plan goes on.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReplicaRecovery'}
+            example: {newName: db1-friday, start: true}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Replica'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /site-link:
     get:
@@ -4148,6 +4175,24 @@ components:
         confirm: {type: string, description: The name of the plan}
         before: {type: string, format: date-time, description: 'Each VM takes its last point up to this instant. Default: the newest; in a repeated failover, the point of the last attempt'}
         withoutProof: {type: boolean, description: 'The person has made sure that the VMs at the primary site are off. Needed while failoverProof is none'}
+    Replica:
+      type: object
+      required: [id, name, plan, site, whole, points]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        plan: {type: string, description: 'Empty: it has none'}
+        site: {type: string, description: 'Of its original. Empty: not known'}
+        whole: {type: boolean, description: 'Its disks can start as they are, and it has no other points'}
+        points: {type: array, description: 'The known ones, the oldest first', items: {type: string, format: date-time}}
+        taskId: {type: string, description: Only in the answer to an order}
+    ReplicaRecovery:
+      type: object
+      properties:
+        before: {type: string, format: date-time, description: 'It takes its last point up to this instant. Default: the newest'}
+        newName: {type: string, description: 'It becomes a new VM with disconnected network adapters. Default: it takes the place of its original'}
+        withoutProof: {type: boolean, description: 'The person has made sure that the original is off, and stays off'}
+        start: {type: boolean}
     PlanReplication:
       type: object
       required: [role, home, homeProof, failoverProof, startsHeld, rpoMet, ageMillis, problems, vms, runs]
@@ -4207,6 +4252,7 @@ components:
         site: {type: string, description: 'The peer site to which the VMs are replicated, in place of a repository'}
         rpoSeconds: {type: integer, description: 'With a site: an older point raises an alarm; 15 to 86400. Default 60'}
         witness: {type: boolean, description: 'With a site: the guests run only under a site lease, which gives a failover its proof'}
+        stayOff: {type: array, items: {type: string}, description: 'With a site: VMs of the groups that a failover does not start. Default: as before'}
         repository: {type: string}
         groups: {type: array, description: 'In the order of their start', items: {type: object, required: [vms], properties: {vms: {type: array, items: {type: string}}}}}
         datastore: {type: string, description: 'Empty: the datastores of the former names'}
@@ -4232,6 +4278,7 @@ components:
         site: {type: string, description: 'The peer site to which the VMs are replicated, in place of a repository'}
         rpoSeconds: {type: integer, description: 'With a site: an older point raises an alarm; 15 to 86400. Default 60'}
         witness: {type: boolean, description: 'With a site: the guests run only under a site lease, which gives a failover its proof'}
+        stayOff: {type: array, items: {type: string}, description: 'With a site: VMs of the groups that a failover does not start'}
         replication: {$ref: '#/components/schemas/PlanReplication'}
         lineages: {type: array, description: 'NAME=LINEAGE: which virtual machine each name means', items: {type: string}}
         check:

@@ -48,6 +48,7 @@ import io.holdfast.cli.pair.SpareCommands;
 import io.holdfast.cli.qualify.QualifyCommand;
 import io.holdfast.cli.services.ServiceCommands;
 import io.holdfast.cli.sites.PeerSiteCommands;
+import io.holdfast.cli.sites.ReplicaCommands;
 import io.holdfast.cli.tasks.TaskCommands;
 import io.holdfast.cli.upgrade.UpgradeCommand;
 import io.holdfast.cli.vmbackups.BackupPolicyCommands;
@@ -158,6 +159,7 @@ public final class Main {
         commands.put("vm-backup-policy", () -> new BackupPolicyCommands(root));
         commands.put("site-backup", () -> new SiteBackupCommands(root));
         commands.put("recovery-plan", () -> new RecoveryPlanCommands(root));
+        commands.put("replica", () -> new ReplicaCommands(root));
         commands.put("peer-site", () -> new PeerSiteCommands(root));
         commands.put("repository", () -> new RepositoryCommands(root));
         commands.put("datastore", () -> new DatastoreCommands(root));

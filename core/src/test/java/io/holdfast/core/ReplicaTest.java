@@ -241,4 +241,22 @@ class ReplicaTest {
         assertThat(site.home().number()).isEqualTo(2);
         assertThat(site.refusal(new Request.RestartVm(VM, 1000, true))).contains("WAIT_HOME_UNCONFIRMED");
     }
+
+    @Test
+    void aRecoveredReplicaIsReleasedOnlyWholeAndAnOldDatabaseSparesItsGuest() {
+        StoredState backup = world.database.stored;
+        site.done(new SiteRequest.Recover(VM, ""));
+        assertThat(site.refusal(new SiteRequest.Join(PLAN, VM))).contains("REJECT_REPLICA");
+        assertThat(site.refusal(new SiteRequest.Release(VM, site.vm()))).contains("REJECT_REPLICA");
+        site.until(Replica.Role.AWAY);
+        assertThat(site.refusal(new Request.StartVm(VM))).contains("REJECT_REPLICA");
+        site.done(new SiteRequest.Release(VM, site.vm()));
+        site.done(new Request.StartVm(VM));
+        site.untilRuns();
+        long run = world.placement(1).run();
+        site.restore(backup);
+        assertThat(site.vm().replica()).isNull();
+        assertThat(world.placement(1).only(run)).isTrue();
+        assertThat(site.runs()).isTrue();
+    }
 }

@@ -112,4 +112,19 @@ class FourEyesSitesTest {
 
         assertThat(TwoSites.replication(site, plan).isMissingNode()).isTrue();
     }
+
+    @Test
+    void oneVmIsRecoveredByTwoWhoMeanTheSame() throws Exception {
+        String vm = planWithoutPeer(sites.a);
+        Map.of(first, "{'withoutProof': true, 'newName': '', 'start': true}", second, "{'newName': 'other'}")
+                .forEach((token, body) -> {
+                    try (RestClient person = new RestClient(site.manager.manager.restPort(), token)) {
+                        assertThat(person.post("/vms/" + vm + "/actions/recover", body.replace('\'', '"'))
+                                        .code())
+                                .isEqualTo(WAITS);
+                    }
+                });
+        agree("replica recover " + vm + " --without-proof --start");
+        assertThat(site.state(vm)).isEqualTo("running");
+    }
 }

@@ -57,10 +57,21 @@ class SiteCommandsTest {
         trials.awaitVm("web", "running");
         trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
         awaitRole(trials, "primary");
+        trials.type("vm create old --memory 64MiB --disk shared:16MiB", "old");
+        trials.type("recovery-plan add-vm shop old", "shop");
+        trials.await(PLANS, "/items/0/groups/0/vms/1", "old");
+        trials.await(PLANS, "/items/0/rpoSeconds", "30");
+        trials.type("recovery-plan set shop --site west --group web,old --stay-off old", "30s", "60s");
+        trials.type("recovery-plan remove-vm shop old", "old", "west");
+        trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
         trials.type("recovery-plan confirm-home shop --confirm shop", "shop");
         trials.type("recovery-plan switch-over shop --confirm shop", "RTO", "web");
         awaitRole(trials, "standby");
         trials.type("vm show web", "shop");
+        trials.type("replica list --points", "web", "shop", "west");
+        trials.type("replica recover web --as copy --start", "web");
+        trials.awaitVm("copy", "running");
+        awaitRole(trials, "standby");
         trials.type("recovery-plan list", "shop", "west", "30");
         trials.type("recovery-plan drill shop --keep 1s", "RTO", "web");
         trials.type("recovery-plan failover shop --confirm shop", "--without-proof")

@@ -129,6 +129,7 @@ final class TaskTrials {
             case RECOVERY_DRILL -> plan(false);
             case RECOVERY -> plan(true);
             case SITE_SWITCH_OVER -> switchOver(variant == 0);
+            case REPLICA_RECOVERY -> replicaRecovery();
             case SITE_DRILL -> siteDrill();
             case SITE_FAILOVER -> siteFailover();
             case PAIR_SETUP ->
@@ -199,6 +200,13 @@ final class TaskTrials {
                     .containsOnly(1L);
             assertThat(world.get("/vms").findValuesAsText("name")).noneMatch(vm -> vm.startsWith("drill-"));
         });
+    }
+
+    private Trial replicaRecovery() {
+        String name = world.sites().replicated(world.sites().b);
+        return post("/vms/" + name + "/actions/recover", "{'newName': '" + name + "-new', 'start': true}")
+                .then(() -> world.until(
+                        "its start", () -> world.state(name + "-new").equals("running")));
     }
 
     private Trial siteFailover() {

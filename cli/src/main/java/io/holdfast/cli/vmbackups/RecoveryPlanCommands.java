@@ -14,6 +14,7 @@ import io.holdfast.cli.command.TimeRange;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.sites.PlanChanges;
 import io.holdfast.cli.sites.ReplicationView;
 import io.holdfast.cli.tasks.TaskCommands;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class RecoveryPlanCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do: list, show, set, remove, drill, switch-over, failover, failback or confirm-home");
+                "say what to do: list, show, set, add-vm, remove-vm, remove, drill, switch-over, failover, failback or confirm-home");
     }
 
     @Command(name = "list", description = "All plans, with their last runs")
@@ -92,9 +93,7 @@ public final class RecoveryPlanCommands implements Runnable {
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--points", description = "List every hourly point") boolean points) {
         Session session = root.session();
-        Api.RecoveryPlan found = find(session, name)
-                .orElseThrow(() -> ApiException.refused(
-                        new Problem(404, session.words().of("recoveryPlan.unknown", name), "", "", "", "not-found")));
+        Api.RecoveryPlan found = require(session, name);
         onlyWithSite(replicates(found), "--points", points);
         return session.show(found.json().toString(), Api.RecoveryPlan::new, plan -> {
             ReplicationView view = new ReplicationView(session);
@@ -110,6 +109,7 @@ public final class RecoveryPlanCommands implements Runnable {
                     .add("datastore", plan.datastore())
                     .add("networks", String.join(", ", plan.networks()))
                     .add("mac", String.join(", ", plan.addresses()))
+                    .add("stayOff", String.join(", ", plan.stayOff()))
                     .add("drillNetwork", plan.drillNetwork())
                     .print();
             view.vms(plan.replication());
@@ -118,6 +118,12 @@ public final class RecoveryPlanCommands implements Runnable {
             }
             view.reports(plan.replication().runs());
         });
+    }
+
+    private static Api.RecoveryPlan require(Session session, String name) {
+        return find(session, name)
+                .orElseThrow(() -> ApiException.refused(
+                        new Problem(404, session.words().of("recoveryPlan.unknown", name), "", "", "", "not-found")));
     }
 
     private static Optional<Api.RecoveryPlan> find(Session session, String name) {
@@ -213,6 +219,13 @@ public final class RecoveryPlanCommands implements Runnable {
                 description =
                         "With --site: a failover gets a proof. Guests freeze while their host reaches neither the peer site nor the witness")
         boolean witness;
+
+        @Option(
+                names = "--stay-off",
+                split = ",",
+                paramLabel = "VM",
+                description = "With --site: a failover does not start these VMs")
+        List<String> stayOff = new ArrayList<>();
     }
 
     @Command(
@@ -230,6 +243,7 @@ public final class RecoveryPlanCommands implements Runnable {
         }
         onlyWithSite(replicated, "--rpo", plan.rpo != null);
         onlyWithSite(replicated, "--witness", plan.witness);
+        onlyWithSite(replicated, "--stay-off", !plan.stayOff.isEmpty());
         onlyWithBackups(replicated, "--repository", !repository.repository.isEmpty());
         onlyWithBackups(replicated, "--max-age-hours", plan.maxAgeHours != null);
         Session session = root.session();
@@ -245,6 +259,11 @@ public final class RecoveryPlanCommands implements Runnable {
                 .addresses(plan.addresses);
         if (replicated) {
             body.site(plan.site).rpoSeconds(seconds("--rpo", plan.rpo)).witness(plan.witness);
+            Api.RecoveryPlan before = find(session, name).orElseGet(Api.RecoveryPlan::new);
+            if (!plan.stayOff.isEmpty() || !before.stayOff().isEmpty()) {
+                body.stayOff(plan.stayOff);
+            }
+            return new PlanChanges(root).store(name, before, body);
         } else if (find(session, name).filter(RecoveryPlanCommands::replicates).isPresent()) {
             throw root.wrong("set replaces the whole plan " + name + "; repeat its --site and its other options");
         } else {
@@ -252,9 +271,25 @@ public final class RecoveryPlanCommands implements Runnable {
                     .maxAgeHours(Objects.requireNonNullElse(plan.maxAgeHours, 48));
         }
         return session.done(
-                session.api().put(ApiClient.path("recovery-plans", name), body.json()),
-                replicated ? "replication.set" : "recoveryPlan.set",
-                name);
+                session.api().put(ApiClient.path("recovery-plans", name), body.json()), "recoveryPlan.set", name);
+    }
+
+    @Command(name = "add-vm", description = "Replicates more VMs, in the last group; the rest of the plan stays")
+    int addVm(
+            @Parameters(index = "0", paramLabel = "NAME") String name,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "VM") List<String> vms) {
+        Api.RecoveryPlan plan = require(root.session(), name);
+        onlyWithSite(replicates(plan), "add-vm", true);
+        return new PlanChanges(root).add(plan, vms);
+    }
+
+    @Command(name = "remove-vm", description = "Ends the replication of these VMs; their replicas stay")
+    int removeVm(
+            @Parameters(index = "0", paramLabel = "NAME") String name,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "VM") List<String> vms) {
+        Api.RecoveryPlan plan = require(root.session(), name);
+        onlyWithSite(replicates(plan), "remove-vm", true);
+        return new PlanChanges(root).remove(plan, vms);
     }
 
     @Command(name = "remove", description = "Removes a plan; its VMs and their replicas stay")

@@ -53,6 +53,28 @@ public record RecoveryPlan(
                 name, repository, groups, datastore, networks, addresses, drillNetwork, waitSeconds, maxAgeHours, all);
     }
 
+    /** This plan without the VM of that lineage. */
+    public RecoveryPlan without(String lineage) {
+        List<List<String>> rest = groups.stream()
+                .map(group -> group.stream()
+                        .filter(vm -> !lineage.equals(lineages.get(vm)))
+                        .toList())
+                .filter(group -> !group.isEmpty())
+                .toList();
+        return new RecoveryPlan(
+                        name,
+                        repository,
+                        rest,
+                        datastore,
+                        networks,
+                        addresses,
+                        drillNetwork,
+                        waitSeconds,
+                        maxAgeHours,
+                        Map.of())
+                .knowing(lineages);
+    }
+
     /** All VMs, in the order of their start. */
     public List<String> vms() {
         return groups.stream().flatMap(List::stream).toList();

@@ -45,7 +45,7 @@ public record Replica(
         /** Nothing runs, except for work on its snapshots. */
         AWAY,
         RECEIVING,
-        /** Its home is here, and a run makes its disks equal a whole point. */
+        /** Its home is here, or it has no plan. A run makes its disks equal a whole point. */
         SETTLING,
         /** That has failed. */
         UNSETTLED
@@ -116,7 +116,8 @@ public record Replica(
     }
 
     public Replica settledOn(Point point) {
-        return new Replica(plan, home, witnessed, Role.PRIMARY, "", "", List.of(), run, point, "");
+        Role next = plan.isEmpty() ? Role.AWAY : Role.PRIMARY;
+        return new Replica(plan, home, witnessed, next, "", "", List.of(), run, point, "");
     }
 
     public Replica withBase(String other) {

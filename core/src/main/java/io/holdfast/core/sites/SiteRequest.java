@@ -29,7 +29,7 @@ public sealed interface SiteRequest {
     /** At the primary, an ordinary VM becomes PRIMARY. At the standby, a replica without a plan becomes AWAY. */
     record Join(String plan, VmId vm) implements SiteRequest {}
 
-    /** A PRIMARY becomes an ordinary VM. A replica never starts, and can be deleted once its receiver has ended. */
+    /** A PRIMARY becomes an ordinary VM. A replica becomes AWAY, also in the middle of a {@link Recover}. */
     record Leave(VmId vm) implements SiteRequest {}
 
     /** At the standby: a new VM, RECEIVING once its volumes are made. Its last disk is the journal. */
@@ -106,4 +106,20 @@ public sealed interface SiteRequest {
             volumes = List.copyOf(volumes);
         }
     }
+
+    /**
+     * A replica leaves its plan, if it has one, and settles on this point. It ends AWAY: whole, or with a problem.
+     *
+     * @param point empty: the newest
+     */
+    record Recover(VmId vm, String point) implements SiteRequest {}
+
+    /**
+     * A whole replica without a plan becomes this stopped, ordinary VM. With the same id, the caller has checked that
+     * the peer can't run it. Another id takes its volumes and snapshots.
+     */
+    record Release(VmId replica, Vm vm) implements SiteRequest {}
+
+    /** The standby has recovered this VM of the primary. So it becomes a replica without a plan here. */
+    record Surrender(VmId vm) implements SiteRequest {}
 }

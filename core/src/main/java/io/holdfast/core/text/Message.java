@@ -224,6 +224,9 @@ public enum Message implements Wording {
             "{1} has confirmed that the peer site has not taken recovery plan {0} over.",
             "{1} 已确认对端站点未接管恢复计划 {0}。"),
     REPLICA_SETTLED("The disks of {0} hold a whole point. It may start at this site.", "{0} 的磁盘已处于完整的恢复点，可以在本站点启动。"),
+    REPLICA_RECOVERED(WARNING, "Replica {0} has become the ordinary VM {1}.", "容灾副本 {0} 已恢复为普通虚拟机 {1}。"),
+    REPLICA_SURRENDERED(
+            WARNING, "The peer site has recovered {0}, so it is a replica here.", "对端站点已恢复 {0}，因此它在本站点成为容灾副本。"),
     REPLICA_DISK_DETACHED(
             WARNING,
             "The point of {0} lacks disk {1}, so its volume {2} was detached.",
@@ -529,6 +532,14 @@ public enum Message implements Wording {
     ALARM_SITE_LEG_LOST(WARNING, "The site lease of {0} has lost a leg. {1}", "{0} 的站点租约失去了一个授予方。{1}"),
     ALARM_SITE_FROZEN(
             ERROR, "Guests are frozen without their site lease: {0}, such as {1}.", "{0} 个客户机因失去站点租约而被冻结，例如 {1}。"),
+    ALARM_REPLICA_WITHOUT_PLAN(
+            WARNING,
+            "Replicas have lost their recovery plan: {0}, such as {1}. Their points stay. Recover or delete them.",
+            "{0} 个容灾副本已不属于任何恢复计划，例如 {1}。其恢复点仍然保留。请恢复或删除它们。"),
+    ALARM_RUNS_AT_BOTH_SITES(
+            ERROR,
+            "{0} runs here and at the peer site {1}, and their data diverge. Stop one of the two.",
+            "{0} 同时在本站点和对端站点 {1} 运行，两者的数据正在分叉。请停止其中一台。"),
     ALARM_STAYS_PARKED(ERROR, "{0} stays parked on host {1}: {2}.", "{0} 在主机 {1} 上仍处于冻结状态：{2}。"),
     ALARM_PARTITIONED(
             WARNING,

@@ -556,8 +556,8 @@ public enum Refusal implements Text {
     REJECT_ARCHITECTURE("Architecture of {0}: {1}.", "{0} 的架构：{1}。"),
     REJECT_PLAN("Recovery plan {0}: {1}.", "恢复计划 {0}：{1}。"),
     REJECT_REPLICA(
-            "{0} is a replica. Do that at its primary site, or bring its recovery plan here by a switch-over or a failover. To delete it, take it out of the plan first.",
-            "{0} 是容灾副本。请在其主站点执行此操作，或通过计划切换或故障切换将其恢复计划切换到本站点。如需删除，请先将其移出计划。"),
+            "{0} is a replica. Do that at its primary site, bring its recovery plan here, or recover it alone with holdfast replica recover. To delete it, take it out of the plan first.",
+            "{0} 是容灾副本。请在其主站点执行此操作，或将其恢复计划切换到本站点，或单独恢复它。如需删除，请先将其移出计划。"),
     REJECT_UNKNOWN_SERVICE("There is no service {0} in this cluster.", "本集群中没有服务 {0}。"),
     REJECT_VM_IN_SERVICE(
             "Virtual machine {0} belongs to service {1}. Change the service first.", "虚拟机 {0} 属于服务 {1}。请先更改该服务。"),

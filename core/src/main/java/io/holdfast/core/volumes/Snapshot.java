@@ -336,4 +336,23 @@ public record Snapshot(
                 settings,
                 memory);
     }
+
+    /** For the VM that takes its volumes over. */
+    public Snapshot ownedBy(VmId other) {
+        return new Snapshot(
+                id,
+                other,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                displayName,
+                description,
+                rank,
+                settings,
+                memory);
+    }
 }

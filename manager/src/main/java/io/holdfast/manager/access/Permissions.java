@@ -130,6 +130,8 @@ public final class Permissions {
             administrator     PUT    /encryption/key-server                                   two
             administrator     DELETE /encryption/key-server                                   two
             operator          POST   /vms/{vm}/actions/encrypt                       cluster  one
+            viewer            GET    /replicas                                       cluster
+            administrator     POST   /vms/{vm}/actions/recover                       cluster  two
             viewer            GET    /peer-sites
             administrator     PUT    /peer-sites/{site}                                       one
             administrator     DELETE /peer-sites/{site}                                       one

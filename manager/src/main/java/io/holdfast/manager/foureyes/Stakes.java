@@ -81,6 +81,7 @@ public final class Stakes {
             entry("PUT /backup-policies/{policy}", Stakes::policy),
             entry("POST /recovery-plans/{plan}/actions/recover", Stakes::recovery),
             entry("POST /recovery-plans/{plan}/actions/failover", Stakes::failover),
+            entry("POST /vms/{vm}/actions/recover", Stakes::replica),
             entry("DELETE /recovery-plans/{plan}", Stakes::planRemoval),
             entry("POST /clusters", Stakes::newCluster),
             entry("PATCH /clusters/{cluster}", Stakes::cluster),
@@ -293,6 +294,19 @@ public final class Stakes {
         // The command line and the console write these two differently.
         return new Stake(
                 command, body(context).put("withoutProof", withoutProof).put("before", beforeMillis));
+    }
+
+    private Stake replica(Context context) {
+        Fields fields = Fields.of(context.body());
+        long beforeMillis = RecoveryPlanJson.before(fields);
+        String name = fields.text("newName", "");
+        String options = (beforeMillis == 0 ? "" : " --before " + Instant.ofEpochMilli(beforeMillis))
+                + (name.isEmpty() ? "" : " --as " + quoted(name))
+                + (fields.flag("withoutProof", false) ? " --without-proof" : "")
+                + (fields.flag("start", false) ? " --start" : "");
+        return new Stake(
+                named(context, "holdfast replica recover {vm}") + options,
+                JsonNodeFactory.instance.objectNode().put("options", options));
     }
 
     private @Nullable Stake planRemoval(Context context) {

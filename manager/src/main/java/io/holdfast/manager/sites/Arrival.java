@@ -5,7 +5,6 @@ import io.holdfast.core.Request;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.backup.RecoveryRules;
 import io.holdfast.core.decision.RequestPreview;
-import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
@@ -129,21 +128,7 @@ final class Arrival implements PlanRuns.Course {
             store(plan, warnings, () -> {
                 Vm then = ReplicaShape.of(plan, plan.home().number() - 1, definition, vm.id(), vm)
                         .vm();
-                List<Disk> disks = vm.disks().stream()
-                        .map(disk -> ReplicaShape.readOnly(
-                                disk,
-                                disk.readOnly()
-                                        || ReplicaShape.disk(then.disks(), disk.id())
-                                                .filter(Disk::readOnly)
-                                                .isPresent()))
-                        .toList();
-                Vm wanted = then.but()
-                        .name(vm.name())
-                        .disks(disks)
-                        .requested(vm.requested())
-                        .ownershipIndex(vm.ownershipIndex())
-                        .replica(vm.replica())
-                        .build();
+                Vm wanted = ReplicaShape.withSettings(vm, then);
                 return wanted.equals(vm) ? List.of() : List.of(new Request.ChangeVm(wanted));
             });
             plan.stored().services().forEach((name, body) -> {

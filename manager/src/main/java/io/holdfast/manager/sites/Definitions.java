@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.DistributedSwitch;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.backups.VmDefinition;
+import io.holdfast.manager.sites.peers.Pairing;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.peersite.Definition;
@@ -74,10 +75,12 @@ public final class Definitions {
     /** Those of a point, or else the latest of its VM: a point may have overtaken them. Null: there are none. */
     @Nullable
     VmDefinition find(Plan plan, String lineage, String digest) {
-        if (!(records.find(
-                        SiteRecords.DEFINITION,
-                        has(digest) ? digest : plan.stored().definitions().getOrDefault(lineage, ""))
-                instanceof Kept kept)) {
+        return find(has(digest) ? digest : plan.stored().definitions().getOrDefault(lineage, ""));
+    }
+
+    @Nullable
+    VmDefinition find(String digest) {
+        if (!(records.find(SiteRecords.DEFINITION, digest) instanceof Kept kept)) {
             return null;
         }
         try {

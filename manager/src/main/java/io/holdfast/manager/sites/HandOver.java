@@ -88,6 +88,13 @@ final class HandOver implements PlanRuns.Course {
                 && sites.frame().wallMillis() - run.orderedMillis() > LONGEST_WAIT_MILLIS) {
             return callOff(run, SiteText.ORDER_OLD.of());
         }
+        if (run.stage() == PlanRun.Stage.ORDERED
+                && !SiteFailover.unsettled(plan).isEmpty()) {
+            return callOff(
+                    run,
+                    SiteText.REPEAT_FAILOVER.of(
+                            SiteFailover.unsettled(plan).getFirst().name(), plan.peer()));
+        }
         // A silent peer may be failing over, because a person has seen the guests off. So they stay as they are.
         if (!sites.sights().hears(plan) || !theirs.getReady() || !plan.leavers().isEmpty()) {
             show.accept(Progress.waiting(SiteText.AWAITS_PEER.of(plan.peer())).cancellableIf(true));

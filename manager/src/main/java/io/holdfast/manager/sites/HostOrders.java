@@ -17,6 +17,8 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.pki.OneTimeTls;
+import io.holdfast.manager.sites.peers.Pairing;
+import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.ReceiverStatus;

@@ -10,6 +10,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.manager.http.Gate;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.services.CarriedServices;
+import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.peersite.PlanWord;
@@ -17,6 +18,8 @@ import io.holdfast.protocol.peersite.SiteQuestion;
 import io.holdfast.protocol.peersite.SiteWord;
 import io.holdfast.protocol.peersite.SwitchOverWord;
 import io.holdfast.protocol.peersite.VmWord;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What this site answers a peer site. */
 record OwnWord(Sites sites, SiteLeases leases, String version) {
@@ -27,19 +30,30 @@ record OwnWord(Sites sites, SiteLeases leases, String version) {
             throw Gate.notLeader(sites.frame().leadership());
         }
         SiteWord.Builder word = SiteWord.newBuilder().setVersion(version);
+        // A primary that returns must hear of a recovered VM before its hold ends.
+        Set<String> recovering =
+                sites.recovering().stream().map(vm -> Lineage.of(vm.value())).collect(Collectors.toSet());
         for (Plan plan : sites.plans()) {
             if (plan.peer().equals(peer.name())) {
                 // To leave the plan out would say that it was removed.
                 if (!plan.mayAct()) {
                     throw SiteText.OLD_DATABASE.refusal();
                 }
-                word.addPlans(of(plan));
+                PlanWord.Builder its = of(plan);
+                word.addPlans(
+                        plan.settings().lineages().values().stream().anyMatch(recovering::contains)
+                                ? its.clearSure()
+                                : its);
                 plan.members().stream()
                         .filter(vm -> !vm.onStandby())
                         .map(vm -> sites.definitions().of(plan.state(), vm))
                         .filter(own -> question.getDefinitionsList().contains(own.digest()))
                         .forEach(own -> word.putDefinitions(own.digest(), own.content()));
             }
+        }
+        PlanWord.Builder unplanned = new Twins(sites).word(peer.name());
+        if (unplanned.getVmsCount() > 0) {
+            word.addPlans(unplanned);
         }
         if (sites.sights().word(peer.name()) instanceof Sights.Seen<SiteWord> heard) {
             for (PlanWord theirs : heard.value().getPlansList()) {
@@ -81,7 +95,7 @@ record OwnWord(Sites sites, SiteLeases leases, String version) {
                 .setLineage(entry.lineage())
                 .setProblem(SiteText.told(sites.sights().problem(plan, entry)));
         if (!(entry.vm() instanceof Vm vm)) {
-            return word;
+            return sites.recovered(plan, entry) ? word.setDefinition(Twins.RECOVERED) : word;
         }
         if (sites.sights().ownPoint(vm) instanceof Sights.Point point) {
             word.setPoint(point.id()).setPointWallMillis(point.wallMillis()).setAgeMillis(point.ageMillis());

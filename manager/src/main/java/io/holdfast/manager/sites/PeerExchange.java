@@ -9,6 +9,8 @@ import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.peers.PeerSite;
+import io.holdfast.manager.view.VmView;
 import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.peersite.SiteHello;
 import io.holdfast.protocol.peersite.SiteWord;
@@ -92,6 +94,9 @@ record PeerExchange(Sites sites, PeerLine line, PlanRuns runs, Predicate<String>
             throw SiteText.FIXED.refusal(known.name(), known.peer());
         }
         Home home = known.home();
+        if (home.here() && !theirs.getPrimary() && known.mayAct()) {
+            giveUpRecovered(known);
+        }
         if (theirs.getHome() > home.number()
                 || (theirs.getHome() == home.number() && (home.alone() || home.startsHeld()))) {
             known.store(new SiteRequest.HeardOfHome(
@@ -107,6 +112,25 @@ record PeerExchange(Sites sites, PeerLine line, PlanRuns runs, Predicate<String>
         }
     }
 
+    /** Before a hold ends, or the VM would start at both sites. One that runs already is left to a person. */
+    private void giveUpRecovered(Plan plan) {
+        SitePlan rest = plan.stored();
+        for (Plan.Entry entry : plan.entries()) {
+            if (sites.sights().word(plan, entry.lineage()).getDefinition().isEmpty()) {
+                continue;
+            }
+            if (entry.vm() instanceof Vm vm) {
+                if (plan.live(vm.id()) && (!plan.home().startsHeld() || VmView.runs(plan.state(), vm))) {
+                    continue;
+                }
+                new ReplicaPoints(sites, plan).noteLeaving(List.of(vm));
+                plan.store(new SiteRequest.Surrender(vm.id()));
+            }
+            rest = rest.without(entry.lineage());
+        }
+        sites.records().put(SiteRecords.PLAN, plan.id(), rest);
+    }
+
     private void follow(Plan plan, PlanWord primary) {
         if (!primary.getSettings().getEnding()) {
             sites.records()
@@ -114,7 +138,8 @@ record PeerExchange(Sites sites, PeerLine line, PlanRuns runs, Predicate<String>
                             SiteRecords.PLAN,
                             plan.id(),
                             SitePlan.heard(primary, plan.peer(), plan.stored().cluster()));
-        } else if (sites.records().runs(plan.id()).stream().allMatch(PlanRun::over)) {
+        } else if (sites.records().runs(plan.id()).stream().allMatch(PlanRun::over)
+                && plan.members().stream().noneMatch(new ReplicaPoints(sites, plan)::awaited)) {
             sites.remove(plan);
         }
     }

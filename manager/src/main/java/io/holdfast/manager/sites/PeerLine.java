@@ -6,6 +6,8 @@ import io.holdfast.api.Api;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.pki.PinnedTrust;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.sites.peers.Pairing;
+import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.store.RequestJson;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.StorageException;

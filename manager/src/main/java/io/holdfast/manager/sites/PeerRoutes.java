@@ -9,6 +9,8 @@ import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.sites.peers.Pairing;
+import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.peersite.SiteWord;
 import io.javalin.http.Context;

@@ -15,6 +15,7 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.Sharing;
@@ -68,7 +69,12 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
         String site = fields.text("site");
         int rpoSeconds = fields.has("rpoSeconds") ? fields.within("rpoSeconds", 15, 86_400) : USUAL_RPO_SECONDS;
         boolean witness = fields.flag("witness", false);
+        List<String> stayOff = fields.has("stayOff") ? fields.texts("stayOff") : null;
         fields.end();
+        RecoveryPlanJson.require(
+                stayOff == null || asked.vms().containsAll(stayOff),
+                "stayOff",
+                asked.vms().getFirst());
         RecoveryPlanJson.require(asked.repository().isEmpty(), "repository", "\"\"");
         if (isBackupPlan.test(asked.name())) {
             throw SiteText.NAME_TAKEN.refusal(asked.name());
@@ -107,9 +113,19 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
                             witness,
                             false,
                             Map.of(),
-                            Map.of()));
+                            Map.of(),
+                            stayOff == null ? stillOff(before, way) : stayOff));
         });
         Answers.json(context, view.of(PlanRoutes.plan(sites, context)));
+    }
+
+    /** A client that does not know the setting must not clear it. */
+    private static List<String> stillOff(@Nullable Plan before, RecoveryPlan way) {
+        return before == null
+                ? List.of()
+                : way.vms().stream()
+                        .filter(name -> !before.stored().starts(way.lineages().getOrDefault(name, "")))
+                        .toList();
     }
 
     private void requireChangeable(Plan plan) {
@@ -197,7 +213,7 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
 
     private void askConsent(Plan plan) {
         if (!sites.sights().hears(plan)) {
-            throw SiteText.NEEDS_CONSENT.refusal(plan.peer());
+            throw (plan.home().here() ? SiteText.NEEDS_CONSENT : SiteText.STANDBY_ALONE).refusal(plan.peer());
         }
         requireChangeable(plan);
         // A peer that has failed over, and has removed the plan by force, only seems to consent.

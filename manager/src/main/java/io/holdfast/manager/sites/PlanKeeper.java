@@ -5,6 +5,7 @@ import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.decision.readiness.PlanRoom;
 import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.core.volumes.Snapshot;
@@ -69,7 +70,11 @@ final class PlanKeeper {
 
     /** A VM that is restored in its own place joins by itself, and so does a replica that a former plan has left. */
     private void keepMembers(Plan plan) {
+        ReplicaPoints points = new ReplicaPoints(sites, plan);
         for (Vm vm : plan.leavers()) {
+            if (points.awaited(vm)) {
+                continue;
+            }
             // The standby goes first. Else it could start a VM that no home guards here.
             if (!plan.home().here()
                     || (sites.sights().standbyAgrees(plan)
@@ -77,14 +82,21 @@ final class PlanKeeper {
                                     .word(plan, Lineage.of(vm))
                                     .getLineage()
                                     .isEmpty())) {
-                sites.attempt(plan.id(), () -> plan.store(new SiteRequest.Leave(vm.id())));
+                sites.attempt(plan.id(), () -> {
+                    points.noteLeaving(List.of(vm));
+                    plan.store(new SiteRequest.Leave(vm.id()));
+                });
             }
         }
         for (Plan.Entry entry : plan.entries()) {
-            if (entry.vm() == null && namesake(plan, entry) instanceof Vm vm) {
+            if (entry.vm() == null
+                    && namesake(plan, entry) instanceof Vm vm
+                    && !sites.recovering().contains(vm.id())) {
                 every(AFTER_REFUSAL, Sights.aboutVm(plan, entry.lineage()), List.of(vm), () -> {
                     if (!plan.home().here() && !vm.onStandby()) {
-                        throw SiteText.TWIN.refusal(vm.name());
+                        throw sites.recovered(plan, entry)
+                                ? SiteText.RECOVERED.refusal(plan.peer())
+                                : SiteText.TWIN.refusal(vm.name());
                     }
                     plan.store(new SiteRequest.Join(plan.id(), vm.id()));
                 });
@@ -164,16 +176,18 @@ final class PlanKeeper {
 
     /** Only those that a switch-over has turned into snapshots. After a failover they may be all that is left. */
     private void expirePoints(Plan plan) {
+        long limit = sites.frame().wallMillis()
+                - HostOrders.KEEP_EVERY.multipliedBy(HostOrders.KEEP).toMillis();
+        // By this site's clock: the peer dates the points, and can order a switch-over.
         Set<String> tags = sites.records().runs(plan.id()).stream()
+                .filter(run -> run.orderedMillis() < limit)
                 .flatMap(run -> run.lines().stream())
                 .flatMap(line -> Stream.ofNullable(line.point()))
                 .flatMap(point -> point.kept().stream())
                 .collect(Collectors.toSet());
-        long limit = sites.frame().wallMillis()
-                - HostOrders.KEEP_EVERY.multipliedBy(HostOrders.KEEP).toMillis();
+
         plan.state().snapshots().values().stream()
                 .filter(snapshot -> tags.contains(snapshot.tag())
-                        && snapshot.takenWallMillis() < limit
                         && snapshot.stage() == Snapshot.Stage.READY
                         && plan.live(snapshot.vm()))
                 .forEach(snapshot -> volumes.snapshots()
@@ -198,6 +212,7 @@ final class PlanKeeper {
                 plans.stream().flatMap(plan -> plan.members().stream()).toList();
         sites.sights().keepOnly(members);
         ReplicaPoints.keepOnly(records, members);
+        forgetLeavers(members);
         done.keySet()
                 .removeIf(subject -> plans.stream().noneMatch(plan -> subject.startsWith(Sights.aboutVm(plan, ""))));
         List<ReceiverStatus> receivers = members.stream()
@@ -205,6 +220,8 @@ final class PlanKeeper {
                 .map(sites.sights()::receiver)
                 .toList();
         if (receivers.stream().allMatch(status -> status.getPort() != 0)
+                && sites.orphans().isEmpty()
+                && sites.recovering().isEmpty()
                 && records.all(SiteRecords.RUN).values().stream().allMatch(PlanRun::over)) {
             Set<String> digests = new HashSet<>();
             plans.forEach(plan -> digests.addAll(plan.stored().definitions().values()));
@@ -212,6 +229,22 @@ final class PlanKeeper {
                     .flatMap(status -> Stream.concat(Stream.of(status.getPoint()), status.getKeptList().stream()))
                     .forEach(point -> digests.add(point.getDefinition()));
             sites.definitions().keepOnly(digests, members.stream().map(Vm::id).collect(Collectors.toSet()));
+        }
+    }
+
+    /** Those that are deleted, or in a plan again. */
+    private void forgetLeavers(List<Vm> members) {
+        Set<VmId> back = members.stream()
+                .filter(vm -> !vm.onStandby() || sites.sights().receiver(vm).getPort() != 0)
+                .map(Vm::id)
+                .collect(Collectors.toSet());
+        for (String id : sites.records().all(SiteRecords.LEFT).keySet()) {
+            VmId vm = new VmId(id);
+            if (back.contains(vm)
+                    || sites.frame().clusters().states().stream()
+                            .noneMatch(state -> state.vms().containsKey(vm))) {
+                sites.records().put(SiteRecords.LEFT, id, null);
+            }
         }
     }
 }

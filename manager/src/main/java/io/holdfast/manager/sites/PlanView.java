@@ -27,6 +27,7 @@ record PlanView(Sites sites, SiteLeases leases) {
                 .site(plan.peer())
                 .rpoSeconds(plan.stored().rpoSeconds())
                 .witness(plan.stored().witness())
+                .stayOff(plan.stored().stayOff())
                 .lastRun(null)
                 .replication(new Api.PlanReplication()
                         .role(home.here() ? "primary" : "standby")

@@ -1,10 +1,12 @@
 package io.holdfast.manager.sites;
 
+import io.holdfast.core.decision.request.ReplicaGuard;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +26,11 @@ public final class ReplicaPoints {
      * @param home the number of the new home
      */
     public record Noted(String plan, long home, List<PlanRun.Point> points) {}
+
+    /**
+     * Where a VM comes from that has left its plan, and the points that it had then. No receiver runs without a plan.
+     */
+    public record Left(String plan, long home, String peer, List<PlanRun.Point> points) {}
 
     private final Sites sites;
     private final Plan plan;
@@ -84,6 +91,43 @@ public final class ReplicaPoints {
         return after.isPresent()
                 ? SiteText.POINTS_UNKNOWN.of(String.valueOf(Texts.instant(after.getAsLong())))
                 : SiteText.NO_POINT.of(vm.name());
+    }
+
+    /** All that are known of a replica, with or without a plan. */
+    static List<PlanRun.Point> known(Sites sites, Vm vm) {
+        if (!ReplicaGuard.torn(vm)) {
+            return List.of();
+        }
+        if (sites.plan(vm.part().plan()) instanceof Plan plan) {
+            ReplicaPoints its = new ReplicaPoints(sites, plan);
+            if (plan.home().here()) {
+                return its.noted(vm);
+            }
+            if (sites.sights().receiver(vm).getPort() != 0) {
+                return its.received(vm);
+            }
+        }
+        return sites.left(vm) instanceof Left left ? left.points() : List.of();
+    }
+
+    /** Whether its receiver has yet to tell this leader its points. */
+    boolean awaited(Vm vm) {
+        return vm.part().role() == Replica.Role.RECEIVING
+                && plan.live(vm.id())
+                && sites.sights().receiver(vm).getPort() == 0;
+    }
+
+    /** Before these leave the plan. */
+    void noteLeaving(List<Vm> vms) {
+        Map<String, Left> all = new HashMap<>();
+        vms.forEach(vm ->
+                all.put(vm.id().value(), new Left(plan.id(), plan.home().number(), plan.peer(), known(sites, vm))));
+        if (!all.isEmpty()) {
+            AuditedRequest.aside(() -> {
+                sites.records().putAll(SiteRecords.LEFT, all);
+                return true;
+            });
+        }
     }
 
     /** Before the home is taken. */
@@ -151,7 +195,7 @@ public final class ReplicaPoints {
                         "", points.getLast().wallMillis(), points.getLast().lostMillis(), List.of());
     }
 
-    private static PlanRun.@Nullable Point lastUpTo(List<PlanRun.Point> points, long wallMillis) {
+    static PlanRun.@Nullable Point lastUpTo(List<PlanRun.Point> points, long wallMillis) {
         return points.reversed().stream()
                 .filter(point -> point.wallMillis() <= wallMillis)
                 .findFirst()

@@ -28,16 +28,35 @@ final class ReplicaShape {
                 definition.vm(id, definition.name(), former -> datastore(plan.state(), way, former, present));
         Vm vm = made.vm()
                 .withNics(nics(way, plan.stored().settings(home + 1), made.vm().nics(), present));
-        // These name things of one site, so each site keeps its own.
-        return new VmDefinition.Restored(
-                vm.but()
-                        .folder(present == null ? "" : present.folder())
-                        .schedule(present == null ? null : present.schedule())
-                        .ha(vm.ha()
-                                .withPolicy(
-                                        present == null ? null : present.ha().policy()))
-                        .build(),
-                made.volumes());
+        return new VmDefinition.Restored(local(vm, present), made.volumes());
+    }
+
+    /** These name things of one site, so each site keeps its own. */
+    static Vm local(Vm vm, @Nullable Vm present) {
+        return vm.but()
+                .folder(present == null ? "" : present.folder())
+                .schedule(present == null ? null : present.schedule())
+                .ha(vm.ha().withPolicy(present == null ? null : present.ha().policy()))
+                .build();
+    }
+
+    /** A settled replica with the settings of its point. */
+    static Vm withSettings(Vm vm, Vm then) {
+        List<Disk> disks = vm.disks().stream()
+                .map(disk -> readOnly(
+                        disk,
+                        disk.readOnly()
+                                || disk(then.disks(), disk.id())
+                                        .filter(Disk::readOnly)
+                                        .isPresent()))
+                .toList();
+        return then.but()
+                .name(vm.name())
+                .disks(disks)
+                .requested(vm.requested())
+                .ownershipIndex(vm.ownershipIndex())
+                .replica(vm.replica())
+                .build();
     }
 
     private static Datastore datastore(State state, RecoveryPlan way, String former, @Nullable Vm present) {

@@ -1,18 +1,24 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.core.State;
+import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.peers.PeerSite;
+import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.work.StandingAlarms;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,15 +31,22 @@ final class RpoWatch {
     private final Sites sites;
     private final StandingAlarms missed;
     private final StandingAlarms troubled;
+    private final StandingAlarms orphaned;
+    private final StandingAlarms doubled;
+    private final Map<String, Long> doubledSince = new HashMap<>();
     private final Map<String, Long> troubledSince = new HashMap<>();
 
     RpoWatch(Sites sites) {
         this.sites = sites;
+        orphaned = sites.frame().alarms().standing();
+        doubled = sites.frame().alarms().standing();
         missed = sites.frame().alarms().standing();
         troubled = sites.frame().alarms().standing();
     }
 
     void look(List<Plan> plans) {
+        lookAtOrphans();
+        lookAtTwins();
         List<String> names = plans.stream().map(Plan::name).toList();
         missed.clearExcept(names);
         troubled.clearExcept(names);
@@ -52,6 +65,49 @@ final class RpoWatch {
                 troubled.raise(Message.ALARM_REPLICATION, plan.name(), List.of(plan.name(), why.asArgument()));
             }
         }
+    }
+
+    private void lookAtOrphans() {
+        List<Vm> all = sites.leads() ? sites.orphans() : List.of();
+        Set<VmId> recovering = all.isEmpty() ? Set.of() : sites.recovering();
+        List<String> names = all.stream()
+                .filter(vm -> !recovering.contains(vm.id()))
+                .map(Vm::name)
+                .sorted()
+                .toList();
+        if (names.isEmpty()) {
+            orphaned.clear("replicas");
+        } else {
+            orphaned.raise(
+                    Message.ALARM_REPLICA_WITHOUT_PLAN,
+                    "replicas",
+                    List.of(String.valueOf(names.size()), names.getFirst()));
+        }
+    }
+
+    private void lookAtTwins() {
+        Twins twins = new Twins(sites);
+        Set<String> found = new HashSet<>();
+        for (PeerSite peer : sites.leads() ? sites.records().peers() : List.<PeerSite>of()) {
+            Set<String> there = twins.runningAt(peer.name());
+            for (State state : sites.frame().clusters().states()) {
+                for (Vm vm : state.vms().values()) {
+                    if (there.contains(Lineage.of(vm)) && !vm.onStandby() && VmView.runs(state, vm)) {
+                        String id = vm.id().value();
+                        found.add(id);
+                        // The last word of a lost site is still fresh after a quick failover.
+                        if (twins.askedSince(
+                                peer.name(),
+                                doubledSince.computeIfAbsent(
+                                        id, _ -> sites.frame().workers().nanos()))) {
+                            doubled.raise(Message.ALARM_RUNS_AT_BOTH_SITES, id, List.of(vm.name(), peer.name()));
+                        }
+                    }
+                }
+            }
+        }
+        doubledSince.keySet().retainAll(found);
+        doubled.clearExcept(found);
     }
 
     /** Of the first VM that has a point, but too old a one. */

@@ -1,6 +1,7 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.Workers;
@@ -205,6 +206,9 @@ final class Sights {
         }
         if (!(entry.vm() instanceof Vm vm)) {
             return plan.home().here() ? SiteText.VM_GONE.of() : null;
+        }
+        if (vm.part().role() == Replica.Role.UNSETTLED) {
+            return SiteText.REPEAT_FAILOVER.of(vm.name(), plan.peer());
         }
         if (!vm.part().problem().isEmpty()) {
             return Words.ofArgument(vm.part().problem());

@@ -72,7 +72,7 @@ final class SiteFailover implements PlanRuns.Course {
     private PlanRun again(Plan plan, PlanRun run) {
         if (run.lines().isEmpty() && !unsettled(plan).isEmpty()) {
             ReplicaPoints points = new ReplicaPoints(sites, plan);
-            return run.with(lines(unsettled(plan), vm -> points.chooseAgain(vm, beforeMillis)));
+            return run.with(lines(plan, unsettled(plan), vm -> points.chooseAgain(vm, beforeMillis)));
         }
         Arrival.points(run).forEach((vm, point) -> plan.store(new SiteRequest.Settle(vm, point)));
         return run.by(plan.home().got()).to(PlanRun.Stage.STARTING);
@@ -106,10 +106,10 @@ final class SiteFailover implements PlanRuns.Course {
             return run;
         }
         ReplicaPoints points = new ReplicaPoints(sites, plan);
-        List<PlanRun.Line> lines = lines(plan.entries(), vm -> points.choose(vm, beforeMillis));
+        List<PlanRun.Line> lines = lines(plan, plan.entries(), vm -> points.choose(vm, beforeMillis));
         // The higher home would end the originals, and nothing could take their place.
         if (lines.stream().allMatch(line -> line.point() == null)) {
-            throw SiteText.NO_POINT.refusal(lines.getFirst().name());
+            throw SiteText.NO_POINT.refusal(plan.entries().getFirst().name());
         }
         Arrival.requirePossible(plan, run.actor());
         if (!withoutProof && !seek(plan)) {
@@ -127,9 +127,14 @@ final class SiteFailover implements PlanRuns.Course {
         return leases.seek(plan, TimeUnit.NANOSECONDS.toMillis(now - seeksSinceNanos));
     }
 
-    private static List<PlanRun.Line> lines(List<Plan.Entry> entries, Function<Vm, PlanRun.@Nullable Point> choice) {
+    private List<PlanRun.Line> lines(
+            Plan plan, List<Plan.Entry> entries, Function<Vm, PlanRun.@Nullable Point> choice) {
         return entries.stream()
-                .map(entry -> PlanRun.Line.of(entry, true, entry.vm() instanceof Vm vm ? choice.apply(vm) : null))
+                .filter(entry -> !sites.recovered(plan, entry))
+                .map(entry -> PlanRun.Line.of(
+                        entry,
+                        plan.stored().starts(entry.lineage()),
+                        entry.vm() instanceof Vm vm ? choice.apply(vm) : null))
                 .toList();
     }
 }

@@ -6,6 +6,7 @@ import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.peersite.PlanSettings;
 import io.holdfast.protocol.peersite.PlanWord;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param ending the primary removes it, once the standby has
  * @param services as {@link PlanSettings} has them; only the standby keeps them
  * @param definitions the digest of each VM's settings, by its lineage; only the standby keeps them
+ * @param stayOff the names, as in the groups, of the VMs that a failover does not start
  */
 public record SitePlan(
         String id,
@@ -28,14 +30,38 @@ public record SitePlan(
         boolean witness,
         boolean ending,
         Map<String, String> services,
-        Map<String, String> definitions) {
+        Map<String, String> definitions,
+        List<String> stayOff) {
 
     RecoveryPlan settings(long home) {
         return home % 2 == 1 ? odd : even;
     }
 
     SitePlan ended() {
-        return new SitePlan(id, peer, cluster, odd, even, rpoSeconds, witness, true, services, definitions);
+        return new SitePlan(id, peer, cluster, odd, even, rpoSeconds, witness, true, services, definitions, stayOff);
+    }
+
+    boolean starts(String lineage) {
+        return stayOff.stream().noneMatch(name -> lineage.equals(odd.lineages().get(name)));
+    }
+
+    /** A plan can't be empty, so it ends with its last VM. */
+    SitePlan without(String lineage) {
+        RecoveryPlan rest = odd.without(lineage);
+        return rest.vms().isEmpty()
+                ? ended()
+                : new SitePlan(
+                        id,
+                        peer,
+                        cluster,
+                        rest,
+                        even.without(lineage),
+                        rpoSeconds,
+                        witness,
+                        ending,
+                        services,
+                        definitions,
+                        stayOff.stream().filter(rest.vms()::contains).toList());
     }
 
     /** @param former the way back as it was, whose datastore and drill network stay; null: there was none */
@@ -63,7 +89,7 @@ public record SitePlan(
 
     PlanSettings.Builder told() {
         return PlanSettings.newBuilder()
-                .setOdd(RecoveryPlanJson.write(odd).toString())
+                .setOdd(RecoveryPlanJson.write(odd).stayOff(stayOff).toString())
                 .setEven(RecoveryPlanJson.write(even).toString())
                 .setRpoSeconds(rpoSeconds)
                 .setWitness(witness)
@@ -73,6 +99,7 @@ public record SitePlan(
     /** @throws ProblemException the word holds no plan */
     static SitePlan heard(PlanWord word, String peer, ClusterId cluster) {
         PlanSettings its = word.getSettings();
+        Fields odd = Fields.of(its.getOdd());
         Map<String, String> definitions = new TreeMap<>();
         word.getVmsList().stream()
                 .filter(vm -> !vm.getDefinition().isEmpty())
@@ -81,12 +108,13 @@ public record SitePlan(
                 word.getId(),
                 peer,
                 cluster,
-                RecoveryPlanJson.readStored("", Fields.of(its.getOdd())),
+                RecoveryPlanJson.readStored("", odd),
                 RecoveryPlanJson.readStored("", Fields.of(its.getEven())),
                 its.getRpoSeconds(),
                 its.getWitness(),
                 false,
                 new TreeMap<>(its.getServicesMap()),
-                definitions);
+                definitions,
+                odd.has("stayOff") ? odd.texts("stayOff") : List.of());
     }
 }

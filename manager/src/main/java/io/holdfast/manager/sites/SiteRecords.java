@@ -5,6 +5,8 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.records.Records;
+import io.holdfast.manager.sites.peers.PeerSite;
+import io.holdfast.manager.sites.peers.PeerWitness;
 import io.holdfast.protocol.site.Pledge;
 import io.holdfast.protocol.site.Reliance;
 import java.util.Collection;
@@ -24,6 +26,7 @@ final class SiteRecords {
     static final RecordKind<Pledge> PLEDGE = new RecordKind<>("site-pledge", Pledge.class);
     static final RecordKind<Reliance> RELIANCE = new RecordKind<>("site-reliance", Reliance.class);
     static final RecordKind<ReplicaPoints.Noted> POINTS = new RecordKind<>("site-points", ReplicaPoints.Noted.class);
+    static final RecordKind<ReplicaPoints.Left> LEFT = new RecordKind<>("site-left", ReplicaPoints.Left.class);
 
     private final Records records;
 
@@ -31,7 +34,7 @@ final class SiteRecords {
         records = new Records(
                 frame.ledger(),
                 frame.leadership()::epoch,
-                List.of(PEER, PLAN, RUN, DEFINITION, WITNESS, PLEDGE, RELIANCE, POINTS));
+                List.of(PEER, PLAN, RUN, DEFINITION, WITNESS, PLEDGE, RELIANCE, POINTS, LEFT));
     }
 
     /** See {@link Records#current}. */

@@ -58,7 +58,9 @@ enum SiteText {
     NEEDS_CONSENT(
             "{0} does not answer, and may have taken the plan over. If it is lost for good, force the removal.",
             "{0} 没有应答，它可能已接管该计划。如果它已永久丢失，请强制移除。"),
-    VM_GONE("The VM is gone. Restore it, or take it out of the plan.", "该虚拟机已不存在。请恢复它，或将其移出计划。"),
+    VM_GONE(
+            "The VM is gone. Recover it at the standby site with holdfast replica recover, or take it out of the plan.",
+            "该虚拟机已不存在。请在备站点用 holdfast replica recover 恢复它，或将其移出计划。"),
     NO_DATASTORE("There is no datastore {0}. Name one in the plan.", "没有数据存储 {0}。请在计划中指定一个。"),
     NO_HOST("No host with its disks answers, or its agent is too old to replicate.", "拥有其磁盘的主机没有应答，或其代理版本过旧，无法复制。"),
     PLAIN_REPLICA(
@@ -133,6 +135,37 @@ enum SiteText {
     HOLDING("Taking snapshots of the replicas", "正在为容灾副本创建快照"),
     KEEPING("Keeping the copies for {0} s", "演练虚拟机保留 {0} 秒"),
     REMOVING_COPIES("Removing the copies", "正在删除演练虚拟机"),
+    NO_REPLICA("{0} is no replica. See holdfast replica list.", "{0} 不是容灾副本。请查看 holdfast replica list。"),
+    REPEAT_FAILOVER(
+            "{0} has not started at this site. Repeat the failover. Or take it out of the plan, and recover it at {1} with holdfast replica recover.",
+            "{0} 未能在本站点启动。请重新执行故障切换；或将其移出计划，然后在 {1} 用 holdfast replica recover 恢复它。"),
+    OWN_PLAN(
+            "The plan {1} can still start {0}. Take it out there: holdfast recovery-plan remove-vm {1} {0}",
+            "计划 {1} 仍可启动 {0}。请在该站点将其移出：holdfast recovery-plan remove-vm {1} {0}"),
+    CAN_START(
+            "{0} exists, and could start. Delete it, or recover the replica as a new VM. If you are sure that it stays off, recover without a proof.",
+            "{0} 仍然存在，并且可能启动。请删除它，或将容灾副本恢复为新虚拟机。如果确定它不会再启动，可在无证明的情况下恢复。"),
+    ORIGINAL_RUNS(
+            "{0} still runs at {1}. Stop it there, or recover the replica as a new VM.",
+            "{0} 仍在 {1} 运行。请在那里停止它，或将容灾副本恢复为新虚拟机。"),
+    ORIGINAL_UNKNOWN(
+            "No peer site tells whether it runs {0}. Recover it as a new VM. Or make sure that it is off there and stays off, and add --without-proof.",
+            "没有对端站点说明它是否在运行 {0}。请将其恢复为新虚拟机；或确保它在对端已关机且不会再启动，然后加上 --without-proof。"),
+    RECOVERING("{0} is being recovered. Wait for that task, or cancel it.", "{0} 正在恢复。请等待该任务结束，或将其取消。"),
+    RECOVERED(
+            "It was recovered at this site. Stop it at {0}, and take it out of the plan there.",
+            "它已在本站点恢复。请在 {0} 停止它，并将其移出计划。"),
+    NO_SUCH_POINT(
+            "{0} has no known point up to that time. Choose one of holdfast replica list, or name no time.",
+            "{0} 在该时刻之前没有已知的恢复点。请从 holdfast replica list 中选择，或不指定时刻。"),
+    VM_NAME_TAKEN("A VM is named {0} already. Choose another name.", "已有名为 {0} 的虚拟机。请改用其他名称。"),
+    STANDBY_ALONE(
+            "{0} does not answer. If it is lost, fail over first. After a forced removal, the replicas can only be recovered one by one.",
+            "{0} 没有应答。如果它已丢失，请先执行故障切换。强制移除之后，只能逐台恢复容灾副本。"),
+    STARTING_VM("Starting {0}", "正在启动 {0}"),
+    NOT_RECOVERED(
+            "{0} stays a replica: {1}. Mend that, choose another point, or name no time.",
+            "{0} 仍是容灾副本：{1}。请排除故障、选择其他恢复点，或不指定时刻。"),
     MORE("{0} more", "另有 {0} 项"),
     AWAITS_PEER("Waiting for the peer site {0}", "正在等待对端站点 {0}"),
     AWAITS_WORD(

@@ -1,14 +1,20 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.core.State;
+import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.tasks.TaskKind;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +61,41 @@ record Sites(Frame frame, SiteRecords records, Sights sights, Definitions defini
         plan.members().forEach(vm -> vm.disks().forEach(disk -> frame.keys().require(disk.keyId())));
     }
 
+    /** Null: it is not known to have left a plan. */
+    ReplicaPoints.@Nullable Left left(Vm vm) {
+        return records.find(SiteRecords.LEFT, vm.id().value());
+    }
+
+    /** Whether this standby has made an ordinary VM of that replica. */
+    boolean recovered(Plan plan, Plan.Entry entry) {
+        return entry.vm() == null
+                && !plan.home().here()
+                && Lineage.member(entry.lineage(), plan.state().vms().values()).orElse(null) instanceof Vm vm
+                && !vm.onStandby()
+                && left(vm) instanceof ReplicaPoints.Left left
+                && left.plan().equals(plan.id())
+                && left.home() == plan.home().number();
+    }
+
+    /** The replicas whose recovery is ordered, and not over. */
+    Set<VmId> recovering() {
+        return frame.tasks().list(task -> task.kind() == TaskKind.REPLICA_RECOVERY && task.end() == null).stream()
+                .map(status -> new VmId(status.task().subject().id()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The replicas without a plan. */
+    List<Vm> orphans() {
+        return frame.clusters().states().stream()
+                .flatMap(state -> state.stored().replicated().values().stream()
+                        .filter(vm -> vm.onStandby() && state.cluster().homeOf(vm) == null))
+                .toList();
+    }
+
     /** Its VMs stay, and so do its replicas. */
     void remove(Plan plan) {
         records.alone(() -> {
+            new ReplicaPoints(this, plan).noteLeaving(plan.members());
             plan.store(new SiteRequest.CloseHome(plan.id()));
             records.put(SiteRecords.PLAN, plan.id(), null);
         });

@@ -48,6 +48,7 @@ public final class SitesFeature {
         PlanRoutes orders = new PlanRoutes(sites, runs, leases);
         frame.serve(orders.routes());
         ReplicaDrills.add(orders, readiness);
+        ReplicaRoutes.add(sites);
         frame.serve(List.of(Route.get(PeerLine.PATH, context -> line.answer(context, word))));
         return new PlanEdits(sites, new PlanView(sites, leases), isBackupPlan);
     }

@@ -3,6 +3,7 @@ package io.holdfast.manager.sites;
 import io.holdfast.api.Api;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.peers.PeerWitness;
 import io.holdfast.protocol.site.LeaseWire;
 import io.holdfast.protocol.site.Question;
 import io.holdfast.protocol.site.Standing;

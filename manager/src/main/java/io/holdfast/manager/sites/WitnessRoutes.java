@@ -6,6 +6,7 @@ import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.sites.peers.PeerWitness;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.site.LeaseWire;
 import io.holdfast.protocol.site.WitnessCode;

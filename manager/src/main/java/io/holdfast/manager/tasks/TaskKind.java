@@ -58,6 +58,7 @@ public enum TaskKind {
             "POST /recovery-plans/{plan}/actions/failover",
             "Failover of recovery plan {0}",
             "故障切换恢复计划 {0}"),
+    REPLICA_RECOVERY(Scope.CLUSTER, "POST /vms/{vm}/actions/recover", "Recover replica {0}", "恢复容灾副本 {0}"),
     PAIR_SETUP(Scope.GLOBAL, null, "Make a management pair", "组建管理双机"),
     PAIR_REMOVAL(Scope.GLOBAL, null, "Go back to one management node", "恢复为单个管理节点"),
     PAIR_UPGRADE(Scope.GLOBAL, null, "Upgrade the management pair", "升级管理双机"),

@@ -3,6 +3,8 @@ package io.holdfast.manager.sites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.manager.backups.VmDefinition;
+import io.holdfast.manager.sites.peers.Pairing;
+import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.protocol.peersite.Definition;

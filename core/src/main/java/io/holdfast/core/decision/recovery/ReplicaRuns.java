@@ -60,8 +60,9 @@ public final class ReplicaRuns {
     }
 
     private static Replica.@Nullable Work wanted(StepDraft turn, Vm vm) {
-        return turn.cluster().homeOf(vm) instanceof Home home
-                        && home.number() == vm.part().home()
+        return Settling.withoutPlan(vm)
+                        || (turn.cluster().homeOf(vm) instanceof Home home
+                                && home.number() == vm.part().home())
                 ? vm.part().work()
                 : null;
     }

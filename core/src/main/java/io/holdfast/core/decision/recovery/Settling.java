@@ -33,7 +33,16 @@ public final class Settling {
         ReplicaRuns.tend(turn, vm.id());
     }
 
+    /** Whether a person recovers this one replica now. */
+    public static boolean withoutPlan(Vm vm) {
+        return vm.replica() instanceof Replica part && part.plan().isEmpty() && part.role() == Replica.Role.SETTLING;
+    }
+
     static void failed(StepDraft turn, Vm vm, String why) {
+        if (withoutPlan(vm)) {
+            turn.put(vm.withReplica(vm.part().as(Replica.Role.AWAY).because(why)));
+            return;
+        }
         turn.put(vm.withReplica(vm.part().as(Replica.Role.UNSETTLED).because(why)));
         turn.announce(Message.ALARM_REPLICA_UNSETTLED, vm.id().value(), About.of(vm.id()), vm.name(), why);
     }

@@ -53,8 +53,13 @@ final class ForgottenVms {
     /** Nothing is checked as for a new VM: the lost database did that, and the VM runs. */
     void putBack(Request.AdoptRuns.Forgotten forgotten, HostId host) {
         Vm known = turn.vms().get(forgotten.vm().id());
+        // A replica has no guest, so one that runs since has been recovered.
+        boolean recovered = known != null
+                && known.onStandby()
+                && forgotten.vm().replica() == null
+                && (ReplicaGuard.torn(known) || known.part().plan().isEmpty());
         // A copy may have got lost on its way, so none takes a VM out of its plan.
-        Vm vm = known != null && forgotten.vm().replica() == null
+        Vm vm = known != null && forgotten.vm().replica() == null && !recovered
                 ? forgotten.vm().withReplica(known.replica())
                 : forgotten.vm();
         if (known != null
@@ -64,7 +69,7 @@ final class ForgottenVms {
                 && Objects.equals(known.replica(), vm.replica())) {
             return;
         }
-        if (known != null && ForgottenHomes.later(known, vm)) {
+        if (known != null && !recovered && ForgottenHomes.later(known, vm)) {
             return; // The run is older than the backup, and its home has moved.
         }
         forgotten.datastores().forEach(this::putBack);

@@ -13,6 +13,7 @@ import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.sites.SiteRequest;
@@ -53,6 +54,12 @@ final class HomeRequests {
             case SiteRequest.BeginReceiving begin -> ReplicaRequests.receive(turn, begin);
             case SiteRequest.Reshape reshape -> ReplicaRequests.reshape(turn, reshape.vm());
             case SiteRequest.Settle settle -> ReplicaRequests.settle(turn, settle);
+            case SiteRequest.Recover recover -> ReplicaRequests.recover(turn, recover);
+            case SiteRequest.Release release -> ReplicaRequests.release(turn, release.replica(), release.vm());
+            case SiteRequest.Surrender gone -> {
+                ReplicaRequests.surrender(turn, gone.vm());
+                yield null;
+            }
             case SiteRequest.Recall found -> {
                 ForgottenHomes.recall(turn, found);
                 yield null;
@@ -172,12 +179,17 @@ final class HomeRequests {
         for (Vm vm : turn.stored().members(away.plan())) {
             boolean receives = vm.onStandby() && vm.disks().stream().anyMatch(Replica::isJournal);
             turn.put(vm.withReplica(vm.part().in(away).as(receives ? Replica.Role.RECEIVING : Replica.Role.AWAY)));
-            GuestFences.reorder(turn, vm.id(), null);
-            if (turn.live(vm.id()) == null) {
-                DiskWork.forget(turn, vm.id());
-            }
-            ReplicaRuns.tend(turn, vm.id());
+            endGuest(turn, vm.id());
         }
+    }
+
+    /** For a VM that has just become a replica. */
+    static void endGuest(StepDraft turn, VmId vm) {
+        GuestFences.reorder(turn, vm, null);
+        if (turn.live(vm) == null) {
+            DiskWork.forget(turn, vm);
+        }
+        ReplicaRuns.tend(turn, vm);
     }
 
     private static @Nullable Rejected take(StepDraft turn, Home home, SiteRequest.TakeHome take) {

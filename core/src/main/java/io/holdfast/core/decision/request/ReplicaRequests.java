@@ -1,8 +1,11 @@
 package io.holdfast.core.decision.request;
 
+import io.holdfast.core.About;
+import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.DatastoreSpace;
+import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.ReplicaRuns;
 import io.holdfast.core.decision.recovery.Settling;
@@ -14,7 +17,9 @@ import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.sites.SiteRequest;
+import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
+import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +39,9 @@ final class ReplicaRequests {
         if (home.leaving()) {
             return HomeRequests.refuse(home, Phrase.PLAN_LEAVES);
         }
+        if (Settling.withoutPlan(vm)) {
+            return ReplicaGuard.refusal(vm);
+        }
         if (home.here() == vm.onStandby()) {
             return home.here() ? ReplicaGuard.refusal(vm) : HomeRequests.refuse(home, Phrase.PLAN_MOVED);
         }
@@ -48,7 +56,7 @@ final class ReplicaRequests {
     }
 
     static void leave(StepDraft turn, VmId id) {
-        if (turn.vms().get(id) instanceof Vm vm && turn.cluster().homeOf(vm) != null) {
+        if (turn.vms().get(id) instanceof Vm vm && (turn.cluster().homeOf(vm) != null || Settling.withoutPlan(vm))) {
             turn.put(vm.withReplica(vm.onStandby() ? vm.part().orphaned() : null));
             turn.planDue = true;
             if (vm.onStandby()) {
@@ -167,5 +175,59 @@ final class ReplicaRequests {
             Settling.begin(turn, vm.withReplica(vm.part().in(home)), settle.point());
         }
         return null;
+    }
+
+    static @Nullable Rejected recover(StepDraft turn, SiteRequest.Recover asked) {
+        if (!(turn.vms().get(asked.vm()) instanceof Vm vm) || !vm.onStandby()) {
+            return Rejected.unknown(asked.vm());
+        }
+        if (turn.cluster().homeOf(vm) instanceof Home home && home.here()) {
+            return HomeRequests.refuse(home, Phrase.PLAN_MOVED);
+        }
+        if (Settling.withoutPlan(vm)) {
+            return vm.part().asked().equals(asked.point()) ? null : ReplicaGuard.refusal(vm);
+        }
+        if (ReplicaGuard.torn(vm)) {
+            // The base stays: it is the only point of a former primary whose journal is still blank.
+            Settling.begin(
+                    turn, vm.withReplica(vm.part().orphaned().withBase(vm.part().base())), asked.point());
+        } else {
+            leave(turn, vm.id());
+        }
+        return null;
+    }
+
+    static @Nullable Rejected release(StepDraft turn, VmId id, Vm asked) {
+        if (!(turn.vms().get(id) instanceof Vm vm) || !vm.onStandby()) {
+            return turn.vms().containsKey(asked.id()) ? null : Rejected.unknown(id);
+        }
+        if (ReplicaGuard.torn(vm)
+                || turn.cluster().homeOf(vm) != null
+                || turn.live(id) != null
+                || DiskWork.underWay(turn, id)
+                || Unverified.mark(turn.stored(), id) != null) {
+            return ReplicaGuard.refusal(vm);
+        }
+        Vm ordinary = asked.withRequested(RequestedState.STOPPED).withReplica(null);
+        Settling.releaseReadOnly(turn, vm.withDisks(asked.disks()));
+        turn.tell(Message.REPLICA_RECOVERED, About.of(asked.id()), vm.name(), asked.name());
+        if (asked.id().equals(id)) {
+            turn.put(vm.withReplica(null));
+            return VmRequests.change(turn, ordinary);
+        }
+        for (Snapshot snapshot : turn.snapshots().values()) {
+            if (snapshot.vm().equals(id)) {
+                turn.change(new Change.PutSnapshot(snapshot.ownedBy(asked.id())));
+            }
+        }
+        return VmRequests.remove(turn, id, true) instanceof Rejected held ? held : VmRequests.add(turn, ordinary);
+    }
+
+    static void surrender(StepDraft turn, VmId id) {
+        if (turn.stored().replicated().get(id) instanceof Vm vm && !vm.onStandby()) {
+            turn.put(vm.withReplica(vm.part().as(Replica.Role.AWAY).orphaned()));
+            turn.tell(Message.REPLICA_SURRENDERED, About.of(id), vm.name());
+            HomeRequests.endGuest(turn, id);
+        }
     }
 }

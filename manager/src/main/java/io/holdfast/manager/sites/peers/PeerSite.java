@@ -1,4 +1,4 @@
-package io.holdfast.manager.sites;
+package io.holdfast.manager.sites.peers;
 
 import io.holdfast.core.inventory.ClusterId;
 
@@ -12,7 +12,7 @@ import io.holdfast.core.inventory.ClusterId;
  */
 public record PeerSite(
         String name, String address, ClusterId cluster, String subnet, long bytesPerSecond, Pairing pairing) {
-    PeerSite with(Pairing other) {
+    public PeerSite with(Pairing other) {
         return new PeerSite(name, address, cluster, subnet, bytesPerSecond, other);
     }
 }

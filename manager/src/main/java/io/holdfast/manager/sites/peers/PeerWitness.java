@@ -1,4 +1,4 @@
-package io.holdfast.manager.sites;
+package io.holdfast.manager.sites.peers;
 
 /**
  * The site witness that this site shares with a peer site.
@@ -6,7 +6,7 @@ package io.holdfast.manager.sites;
  * @param address host:port
  */
 public record PeerWitness(String address, String sealedCode) {
-    String url() {
+    public String url() {
         return "http://" + address;
     }
 }

@@ -1,4 +1,4 @@
-package io.holdfast.manager.sites;
+package io.holdfast.manager.sites.peers;
 
 import io.holdfast.manager.pki.IssuedCertificate;
 import io.holdfast.manager.pki.OneTimeTls;
@@ -38,19 +38,19 @@ public record Pairing(
         String linkCertificate,
         String peerKey,
         String peerCertificate) {
-    static final String CODE_FORM = "[0-9a-f]{8}(-[0-9a-f]{8}){3}";
+    public static final String CODE_FORM = "[0-9a-f]{8}(-[0-9a-f]{8}){3}";
     private static final String CURVE = "X25519";
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    static String newCode() {
+    public static String newCode() {
         return RANDOM.ints(4).mapToObj(HexFormat.of()::toHexDigits).collect(Collectors.joining("-"));
     }
 
-    static String idOf(String code) {
+    public static String idOf(String code) {
         return HexFormat.of().formatHex(derived(code, "id"), 0, 16);
     }
 
-    static Pairing of(String code, SecretBox box, long wallMillis) {
+    public static Pairing of(String code, SecretBox box, long wallMillis) {
         try {
             KeyPair pair = KeyPairGenerator.getInstance(CURVE).generateKeyPair();
             IssuedCertificate link = OneTimeTls.pinned("Holdfast replication", () -> Instant.ofEpochMilli(wallMillis));
@@ -69,22 +69,22 @@ public record Pairing(
         }
     }
 
-    boolean paired() {
+    public boolean paired() {
         return !peerKey.isEmpty();
     }
 
-    boolean expired(long wallMillis) {
+    public boolean expired(long wallMillis) {
         return !paired() && wallMillis - madeMillis > TimeUnit.DAYS.toMillis(1);
     }
 
-    SiteHello hello() {
+    public SiteHello hello() {
         return SiteHello.newBuilder()
                 .setPublicKey(publicKey)
                 .setLinkCertificate(linkCertificate)
                 .build();
     }
 
-    Pairing greetedBy(SiteHello peer) {
+    public Pairing greetedBy(SiteHello peer) {
         return new Pairing(
                 id,
                 madeMillis,
@@ -97,21 +97,21 @@ public record Pairing(
                 peer.getLinkCertificate());
     }
 
-    SecretBox ofHello(SecretBox box) {
+    public SecretBox ofHello(SecretBox box) {
         return new SecretBox(derived(box.open(sealedCode), "hello"));
     }
 
     /** Each direction has its own key, so that no site takes its own message for the peer's. */
-    SecretBox outgoing(SecretBox box, String purpose) {
+    public SecretBox outgoing(SecretBox box, String purpose) {
         return new SecretBox(shared(box, purpose + " from " + publicKey));
     }
 
-    SecretBox incoming(SecretBox box, String purpose) {
+    public SecretBox incoming(SecretBox box, String purpose) {
         return new SecretBox(shared(box, purpose + " from " + peerKey));
     }
 
     /** 32 bytes that only the managers of the two sites know. */
-    byte[] shared(SecretBox box, String purpose) {
+    public byte[] shared(SecretBox box, String purpose) {
         try {
             KeyFactory keys = KeyFactory.getInstance(CURVE);
             KeyAgreement agreement = KeyAgreement.getInstance(CURVE);
@@ -127,11 +127,11 @@ public record Pairing(
         return SecretBox.hmac(code.getBytes(StandardCharsets.UTF_8), purpose);
     }
 
-    static String text(byte[] bytes) {
+    public static String text(byte[] bytes) {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return Base64.getDecoder().decode(text);
     }
 }

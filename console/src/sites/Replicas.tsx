@@ -1,0 +1,103 @@
+import { useQuery } from "@tanstack/react-query";
+import { Alert, Checkbox, Form, Input, Select, Table } from "antd";
+import { type Action, ActionBar } from "../actions";
+import { client, type Schemas, unwrap } from "../api/client";
+import { FormDialog } from "../common/FormDialog";
+import { LoadFailure } from "../common/LoadFailure";
+import { VmLink } from "../common/links";
+import { Lit, Panel } from "../common/Panel";
+import { useWords } from "../common/Words";
+import { pagesOf, useCells } from "./cells";
+import { named } from "./siteActions";
+import { type DialogOf, refetchInterval } from "./sites";
+
+type Replica = Schemas["Replica"];
+type Typed = Schemas["ReplicaRecovery"];
+
+const actions: Action<Replica>[] = [{ ...named("recover", "run"), isPrimary: () => true, Dialog: RecoverDialog }];
+
+/** Each replica at this site, also those without a plan. */
+export function Replicas() {
+  const { t } = useWords();
+  const cells = useCells();
+  const { data, error, refetch } = useQuery({
+    queryKey: ["replicas"],
+    queryFn: async () => unwrap("replicas", await client.GET("/replicas")).items,
+    refetchInterval,
+  });
+  if (error) return <LoadFailure error={error} onRetry={() => void refetch()} />;
+  if (!data?.length) return null;
+  return (
+    <Panel title={t("sites.replicas")}>
+      <Table<Replica>
+        rowKey="id"
+        size="small"
+        pagination={pagesOf(10)}
+        dataSource={data}
+        columns={[
+          { title: t("sites.vm"), className: "wrap", render: (_, vm) => <VmLink vm={vm} /> },
+          {
+            title: t("sites.plan"),
+            render: (_, { plan }) => plan || <Lit light="degraded" word={t("sites.nothing")} />,
+          },
+          {
+            title: t("sites.newest"),
+            render: (_, { whole, points }) => (whole ? t("sites.whole") : cells.time(points.at(-1) ?? null)),
+          },
+          { title: t("sites.oldest"), render: (_, { points }) => cells.time(points[0] ?? null) },
+          {
+            title: <span className="visually-hidden">{t("thing.actions")}</span>,
+            width: 140,
+            render: (_, vm) => <ActionBar actions={actions} things={[vm]} />,
+          },
+        ]}
+      />
+    </Panel>
+  );
+}
+
+function RecoverDialog({ things: [replica], onClose }: DialogOf<Replica>) {
+  const { t } = useWords();
+  const cells = useCells();
+  const [form] = Form.useForm<Typed>();
+  const isNew = !!Form.useWatch("newName", form);
+  if (!replica) return null;
+  const { id, name, whole, points } = replica;
+  const label = t("sites.recover");
+  const older = points
+    .slice(0, -1)
+    .reverse()
+    .map((value) => ({ value, label: cells.time(value) }));
+  return (
+    <FormDialog<Typed>
+      title={`${label} · ${name}`}
+      okText={label}
+      width={620}
+      form={form}
+      initial={{ before: "", start: true }}
+      isDanger
+      save={async ({ before, newName, ...rest }) => {
+        const body = { ...rest, before: before || undefined, newName: newName || undefined };
+        unwrap("replica", await client.POST("/vms/{vm}/actions/recover", { params: { path: { vm: id } }, body }));
+        return t("actions.begun", { label, name });
+      }}
+      onClose={onClose}
+    >
+      <Alert type="warning" showIcon title={t(isNew ? "sites.recoverNewMeans" : "sites.recoverMeans")} />
+      <Form.Item name="before" label={t("sites.point")}>
+        <Select options={[{ value: "", label: t(whole ? "sites.whole" : "sites.newest") }, ...older]} />
+      </Form.Item>
+      <Form.Item name="newName" label={t("sites.newName")} extra={t("sites.newNameHint")}>
+        <Input />
+      </Form.Item>
+      <Form.Item name="start" valuePropName="checked">
+        <Checkbox>{t("sites.startAfter")}</Checkbox>
+      </Form.Item>
+      {isNew ? null : (
+        <Form.Item name="withoutProof" valuePropName="checked" extra={t("sites.originalOffHint")}>
+          <Checkbox>{t("sites.originalOff")}</Checkbox>
+        </Form.Item>
+      )}
+    </FormDialog>
+  );
+}
