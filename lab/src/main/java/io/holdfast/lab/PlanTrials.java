@@ -4,9 +4,12 @@ import static io.holdfast.lab.SanTrials.require;
 import static io.holdfast.lab.SitesOracle.now;
 
 import io.holdfast.lab.NumberedGuest.Content;
+import io.holdfast.lab.SitePlan.Order;
 import io.holdfast.lab.SitesFigures.Harm;
 import io.holdfast.lab.SitesOracle.Boot;
 import java.util.List;
+import java.util.Map;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The cases of {@link SitesBench} in which the guest, or a copy of it, starts at the other site, or must not. */
@@ -49,6 +52,31 @@ final class PlanTrials {
         // No write of the copy may have reached the replica.
         plan.provePoint();
         plan.requireNoCompare(figures);
+    }
+
+    /** One deleted VM comes back at the standby, while the rest of its plan runs and replicates. */
+    void oneVm() {
+        SiteGuest stays = lab.guest(lab.usual(), 0);
+        SiteGuest lost = lab.guest(lab.usual(), 0);
+        SitePlan plan = lab.plan(List.of(stays, lost));
+        Boot former = lost.boot();
+        int replicated = former.last();
+        plan.awaitPoint();
+        lost.stop();
+        ManagerClient primary = plan.primary().api();
+        sites.until(() -> primary.vm(lost.name()).state().equals("stopped"), () -> former + " does not stop");
+        primary.delete(lost.path() + "?disks=true");
+
+        long at = now();
+        var begun = plan.standby().api().post(lost.path() + "/actions/recover", Map.of("start", true));
+        Order order = new Order(plan.standby(), begun.path("taskId").asText(), at);
+        figures.millis(new SitePlan(sites, List.of(lost)).awaitTakeOver(order, former) - at, START_MILLIS);
+        if (lost.boot().found.highest() < replicated) {
+            figures.harm(Harm.LOST_WRITES, lost.boot() + " lacks writes that its last point had");
+        }
+        sites.until(() -> plan.view(plan.standby()).path("vms").size() == 1, () -> "the plan keeps the deleted VM");
+        new SitePlan(sites, List.of(stays)).provePoint();
+        stays.awaitWriting();
     }
 
     /** One site takes both orders: first as the primary, and then as the standby. */

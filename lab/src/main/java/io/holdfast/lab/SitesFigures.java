@@ -81,6 +81,7 @@ final class SitesFigures {
             json.put(harm.key, harms.getOrDefault(harm, 0));
         }
         json.put("holds", holds());
+        json.put("passed", holds());
         json.put("faults", faults);
         return json;
     }
