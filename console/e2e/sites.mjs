@@ -79,6 +79,15 @@ async function witness() {
   await east.manager.until("/peer-sites", ({ items }) => !items[0].witness);
 }
 
+async function thaw() {
+  const plan = { site: "west", groups: [{ vms: ["web"] }], networks: ["east=west"], waitSeconds: 10 };
+  await east.manager.put("/recovery-plans/shop", { ...plan, witness: true });
+  await east.open("/disaster-recovery");
+  await east.order("thaw");
+  await east.submit("RunDialogs POST /site-leases/{lease}/actions/thaw");
+  await east.manager.put("/recovery-plans/shop", plan);
+}
+
 async function replica() {
   await west.is("standby");
   await west.plan.getByRole("link", { name: "web" }).click();
@@ -152,7 +161,19 @@ async function recover() {
 }
 
 try {
-  for (const trial of [pair, replicate, witness, replica, drill, switchOver, confirmHome, failover, part, recover]) {
+  for (const trial of [
+    pair,
+    replicate,
+    witness,
+    thaw,
+    replica,
+    drill,
+    switchOver,
+    confirmHome,
+    failover,
+    part,
+    recover,
+  ]) {
     const began = Date.now();
     await trial();
     assert.deepEqual(errors, [], "the page has thrown");

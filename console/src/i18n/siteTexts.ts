@@ -155,6 +155,9 @@ export const sitesEn = {
   originalOffHint: "Not needed if the peer site answers that it is deleted.",
   stayOff: "VMs that a failover does not start",
   staysOff: "These stay off: {{names}}",
+  thaw: "Thaw guests",
+  thawMeans:
+    "The guests run without their site lease until standby and witness are back. First make sure that nobody fails over at {{site}}. Otherwise the VMs will run at both sites.",
   confirmHome: "Confirm home",
   confirmHomeMeans:
     "First make sure that nobody has ordered a failover at {{site}}. Otherwise the VMs will run at both sites.",
@@ -306,6 +309,9 @@ export const sitesZh: typeof sitesEn = {
   originalOffHint: "如果对端站点答复它已被删除，则无需勾选。",
   stayOff: "故障切换时不启动的虚拟机",
   staysOff: "以下虚拟机保持关机：{{names}}",
+  thaw: "解冻客户机",
+  thawMeans:
+    "在备站点和站点见证恢复之前，客户机将在没有站点租约的情况下运行。请先确保没有人在 {{site}} 执行故障切换，否则虚拟机会在两个站点同时运行。",
   confirmHome: "确认归属",
   confirmHomeMeans: "请先确认没有人在 {{site}} 下达过故障切换。否则虚拟机会在两个站点同时运行。",
 };

@@ -256,3 +256,19 @@ export const ConfirmHomeDialog = following(function ConfirmHome(props) {
     </Order>
   );
 });
+
+export const ThawDialog = following(function Thaw(props) {
+  const { t } = useWords();
+  const { name, site } = props.plan;
+  return (
+    <Order
+      {...props}
+      word="thaw"
+      send={({ confirm }) =>
+        client.POST("/site-leases/{lease}/actions/thaw", { params: { path: { lease: name } }, body: { confirm } })
+      }
+    >
+      <Alert type="error" showIcon title={t("sites.thawMeans", { site })} />
+    </Order>
+  );
+});

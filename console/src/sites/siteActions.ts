@@ -2,7 +2,14 @@ import type { Action } from "../actions";
 import { client, succeed } from "../api/client";
 import type { Words } from "../common/Words";
 import { RemovePlanDialog, ReplicationDialog } from "./ReplicationDialog";
-import { ConfirmHomeDialog, DrillDialog, FailoverDialog, RetryDialog, SwitchOverDialog } from "./RunDialogs";
+import {
+  ConfirmHomeDialog,
+  DrillDialog,
+  FailoverDialog,
+  RetryDialog,
+  SwitchOverDialog,
+  ThawDialog,
+} from "./RunDialogs";
 import { SiteDialog, WitnessDialog } from "./SiteDialog";
 import { isStandby, type Plan, type Site } from "./sites";
 
@@ -59,6 +66,10 @@ function hasFailedHere(plan: Plan) {
   return !isStandby(plan) && (hasReplicas || (last?.state === "failed" && last.proof !== ""));
 }
 
+/** A lease that is switched off holds until the standby has heard of that. */
+const isUnderLease = (plan: Plan) =>
+  !isStandby(plan) && (!!plan.witness || plan.replication.problems.some(({ code }) => code === "site-still-guarded"));
+
 export const planActions: Action<Plan>[] = [
   {
     ...named("confirmHome", "run"),
@@ -70,6 +81,7 @@ export const planActions: Action<Plan>[] = [
   { ...named("switchOver", "run"), isPrimary: () => true, Dialog: SwitchOverDialog },
   { ...named("failover", "run"), isDanger: true, isPrimary: isStandby, whyNot: atStandby, Dialog: FailoverDialog },
   { ...named("retry", "run"), isShown: hasFailedHere, Dialog: RetryDialog },
+  { ...named("thaw", "run"), isShown: isUnderLease, Dialog: ThawDialog },
   editPlan,
   { ...named("removePlan", "remove"), isDanger: true, Dialog: RemovePlanDialog },
 ];

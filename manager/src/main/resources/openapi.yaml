@@ -3293,6 +3293,21 @@ paths:
       responses:
         '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
+  /site-leases/{lease}/actions/thaw:
+    parameters: [{name: lease, in: path, required: true, description: 'The name of its plan, or the id that alarm-site-lease-unknown shows', schema: {type: string}}]
+    post:
+      operationId: thawGuests
+      x-role: administrator
+      summary: At the primary site, let guests run without their site lease until standby and witness are back. Nobody may fail over meanwhile.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [confirm], properties: {confirm: {type: string, description: As in the path}}}
+            example: {confirm: shop}
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
   /replicas:
     get:
       operationId: listReplicas

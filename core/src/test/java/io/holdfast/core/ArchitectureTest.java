@@ -178,6 +178,7 @@ class ArchitectureTest {
                 "ALARM_RPO",
                 "ALARM_SITE_LEG_LOST",
                 "ALARM_SITE_FROZEN",
+                "ALARM_SITE_LEASE_UNKNOWN",
                 "ALARM_RUNS_AT_BOTH_SITES",
                 "ALARM_REPLICA_WITHOUT_PLAN",
                 "ALARM_BACKGROUND_WORK",

@@ -106,6 +106,12 @@ class FourEyesSitesTest {
         assertThat(ask(first, "POST", plan + "/actions/confirm-home", "{'confirm': '" + plan + "'}")
                         .code())
                 .isEqualTo(WAITS);
+        try (RestClient person = new RestClient(site.manager.manager.restPort(), first)) {
+            assertThat(person.post("/site-leases/" + plan + "/actions/thaw", "{\"confirm\": \"" + plan + "\"}")
+                            .code())
+                    .isEqualTo(WAITS);
+        }
+        agree("recovery-plan thaw " + plan + " --confirm " + plan);
         agree("recovery-plan confirm-home " + plan + " --confirm " + plan);
         assertThat(ask(first, "DELETE", plan + "?force=true", "").code()).isEqualTo(WAITS);
         agree("recovery-plan remove " + plan + " --force");

@@ -329,6 +329,9 @@ class ReplicationTest {
                 "the refusal",
                 () -> TwoSites.replication(a, vm).path("problems").toString().contains("may run at both"));
         assertThat(a.send("DELETE", "/recovery-plans/" + vm, "").code()).isEqualTo("site-peer-says");
+        for (TaskWorld site : List.of(a, b)) {
+            site.until("the error", () -> site.get("/alarms").toString().contains(vm + " runs here and at"));
+        }
     }
 
     @Test

@@ -64,6 +64,7 @@ class SiteCommandsTest {
         trials.type("recovery-plan set shop --site west --group web,old --stay-off old", "30s", "60s");
         trials.type("recovery-plan remove-vm shop old", "old", "west");
         trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
+        trials.type("recovery-plan thaw shop --confirm shop", "shop");
         trials.type("recovery-plan confirm-home shop --confirm shop", "shop");
         trials.type("recovery-plan switch-over shop --confirm shop", "RTO", "web");
         awaitRole(trials, "standby");

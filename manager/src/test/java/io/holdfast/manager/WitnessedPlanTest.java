@@ -2,6 +2,7 @@ package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.protocol.agent.SiteLeaseOrder;
 import io.holdfast.protocol.agent.SiteLeaseStatus;
 import io.holdfast.protocol.site.LeaseWire;
@@ -175,5 +176,52 @@ class WitnessedPlanTest {
         a.must("DELETE", "/recovery-plans/" + plan + "?force=true", "");
         a.until("the release by force", () -> lease().getVmIdsCount() == 0);
         await(b, "failoverProof", "none");
+    }
+
+    private void guard() {
+        b.must("PUT", "/peer-sites/a/witness", naming(witness.code()));
+        set(true);
+        await(b, "failoverProof", "witness");
+    }
+
+    private RestClient.Answer thaw(String lease) {
+        return a.send("POST", "/site-leases/" + lease + "/actions/thaw", "{'confirm': '" + lease + "'}");
+    }
+
+    @Test
+    void aThawKeepsThePlanWhichYieldsToAFailoverThatOnlyTheWitnessTellsOf() {
+        guard();
+        sites.cutLink(true);
+        assertThat(thaw(plan).status()).isEqualTo(204);
+        a.until("the thaw", () -> lease().getVmIdsCount() == 0);
+        sites.cutLink(false);
+        a.until("the lease's return", () -> lease().getVmIdsCount() == 1);
+        await(a, "failoverProof", "witness");
+
+        sites.cutLink(true);
+        assertThat(thaw(plan).status()).isEqualTo(204);
+        String task = failOver();
+        b.until("the revocation", () -> !grants(false));
+        assertThat(thaw(plan).code()).isEqualTo("site-taking-over");
+        assertThat(a.send("DELETE", "/recovery-plans/" + plan + "?force=true", "")
+                        .code())
+                .isEqualTo("site-taking-over");
+        assertThat(b.ended(task).path("state").asText()).isEqualTo("done");
+        sites.assertRunsOnlyAt(b, plan);
+    }
+
+    @Test
+    void aForgottenLeaseHasAnAlarmAndKeepsItsWitnessUntilItIsThawed() throws Exception {
+        guard();
+        String id = lease().getPlan();
+        a.manager.ledger.storeAccess(
+                List.of(new AccessRecord("site-plan", id, null), new AccessRecord("site-pledge", id, null)));
+        a.replaceLeader();
+        a.until("the alarm", () -> a.get("/alarms").toString().contains("under the site lease " + id));
+        assertThat(a.send("DELETE", "/peer-sites/b/witness", "").code()).isEqualTo("site-unknown-lease");
+        assertThat(thaw("other").status()).isEqualTo(404);
+        assertThat(thaw(id).status()).isEqualTo(204);
+        a.until("the thaw", () -> lease().getVmIdsCount() == 0);
+        assertThat(a.send("DELETE", "/peer-sites/b/witness", "").status()).isEqualTo(204);
     }
 }

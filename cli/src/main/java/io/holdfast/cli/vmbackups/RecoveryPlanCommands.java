@@ -47,7 +47,7 @@ public final class RecoveryPlanCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do: list, show, set, add-vm, remove-vm, remove, drill, switch-over, failover, failback or confirm-home");
+                "say what to do: list, show, set, add-vm, remove-vm, remove, drill, switch-over, failover, failback, thaw or confirm-home");
     }
 
     @Command(name = "list", description = "All plans, with their last runs")
@@ -411,6 +411,22 @@ public final class RecoveryPlanCommands implements Runnable {
                         ApiClient.path("recovery-plans", name, "actions", "confirm-home"),
                         new Api.ConfirmPlanHomeRequest().confirm(confirm).json());
         return session.removed("replication.confirmed", name);
+    }
+
+    @Command(
+            name = "thaw",
+            description = "Lets guests run without their site lease, until standby and witness are back",
+            footer = {"", "First make sure that nobody orders a failover at the peer site."})
+    int thaw(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--confirm", required = true, paramLabel = "NAME", description = ONCE_MORE)
+                    String confirm) {
+        Session session = root.session();
+        session.api()
+                .post(
+                        ApiClient.path("site-leases", name, "actions", "thaw"),
+                        new Api.ThawGuestsRequest().confirm(confirm).json());
+        return session.removed("replication.thawed", name);
     }
 
     /** Refuses the options of the other kind of plan. The manager refuses an unknown name by either route. */

@@ -540,6 +540,10 @@ public enum Message implements Wording {
             ERROR,
             "{0} runs here and at the peer site {1}, and their data diverge. Stop one of the two.",
             "{0} 同时在本站点和对端站点 {1} 运行，两者的数据正在分叉。请停止其中一台。"),
+    ALARM_SITE_LEASE_UNKNOWN(
+            ERROR,
+            "Guests run under the site lease {0}, whose plan this manager lacks. They freeze without its witness.",
+            "有客户机在站点租约 {0} 下运行，但本管理节点没有对应的计划。失去站点见证后它们将被冻结。"),
     ALARM_STAYS_PARKED(ERROR, "{0} stays parked on host {1}: {2}.", "{0} 在主机 {1} 上仍处于冻结状态：{2}。"),
     ALARM_PARTITIONED(
             WARNING,

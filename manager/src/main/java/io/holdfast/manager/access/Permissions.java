@@ -132,6 +132,7 @@ public final class Permissions {
             operator          POST   /vms/{vm}/actions/encrypt                       cluster  one
             viewer            GET    /replicas                                       cluster
             administrator     POST   /vms/{vm}/actions/recover                       cluster  two
+            administrator     POST   /site-leases/{lease}/actions/thaw                        two
             viewer            GET    /peer-sites
             administrator     PUT    /peer-sites/{site}                                       one
             administrator     DELETE /peer-sites/{site}                                       one

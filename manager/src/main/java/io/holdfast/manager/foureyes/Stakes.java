@@ -62,6 +62,7 @@ public final class Stakes {
             entry(
                     "POST /recovery-plans/{plan}/actions/confirm-home",
                     "recovery-plan confirm-home {plan} --confirm {plan}"),
+            entry("POST /site-leases/{lease}/actions/thaw", "recovery-plan thaw {lease} --confirm {lease}"),
             entry("PUT /encryption/recovery-key", "encryption confirm-recovery-key"),
             entry("DELETE /encryption/key-server", "encryption remove-key-server"),
             entry("DELETE /hosts/{host}", "host remove {host}"),
@@ -174,6 +175,7 @@ public final class Stakes {
             }
             case "repository" -> new Thing(backups.records().repository(given).location(), given);
             case "policy" -> known(backups.records().all(BackupRecords.POLICY), "backup policy", given);
+            case "lease" -> new Thing(replicas.identity(given).orElse(given), given);
             case "plan" ->
                 replicas.identity(given)
                         .map(id -> new Thing(id, given))

@@ -65,6 +65,7 @@ final class HostOrders {
     void give() {
         if (sites.records().peers().isEmpty()
                 && sites.records().all(SiteRecords.PLEDGE).isEmpty()
+                && sites.frame().clusters().states().stream().noneMatch(leases::suspected)
                 && taken.values().stream().allMatch(last -> idle(last.value()))) {
             return;
         }

@@ -201,6 +201,10 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
             if (sites.sights().hears(plan) && sites.sights().word(plan).getPrimary()) {
                 throw SiteText.AT_PRIMARY.refusal(plan.name(), plan.peer());
             }
+            if (plan.home().here()) {
+                view.leases()
+                        .requireNoFailover(plan.peer(), plan.id(), plan.home().number());
+            }
             sites.remove(plan);
         } else {
             sites.records().alone(() -> askConsent(PlanRoutes.plan(sites, context)));

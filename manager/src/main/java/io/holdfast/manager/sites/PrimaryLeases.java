@@ -5,6 +5,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
@@ -166,20 +167,47 @@ final class PrimaryLeases {
         sites.records().all(SiteRecords.PLEDGE).forEach((id, pledge) -> {
             if (sites.records().find(SiteRecords.PLAN, id) == null
                     && !pledge.bound().isEmpty()) {
-                sites.records()
-                        .put(
-                                SiteRecords.PLEDGE,
-                                id,
-                                new Pledge(
-                                        pledge.home(),
-                                        Set.of(),
-                                        Math.max(
-                                                pledge.edition() + 1,
-                                                sites.frame().wallMillis()),
-                                        Set.of(),
-                                        pledge.serial()));
+                release(id, pledge);
             }
         });
+    }
+
+    /** Without the standby's consent. A plan binds its guests again when it has both legs. */
+    void release(String plan, Pledge pledge) {
+        long now = sites.frame().wallMillis();
+        sites.records()
+                .put(
+                        SiteRecords.PLEDGE,
+                        plan,
+                        new Pledge(
+                                pledge.home(),
+                                Set.of(),
+                                Math.max(pledge.edition() + 1, now),
+                                Set.of(),
+                                Math.max(pledge.serial() + 1, now)));
+    }
+
+    /** The homes of the leases that hosts hold and a restored database has forgotten, by their plans' ids. */
+    Map<String, Long> unknown() {
+        return hosts.keySet().stream()
+                .flatMap(this::statuses)
+                .filter(held -> sites.records().find(SiteRecords.PLAN, held.getPlan()) == null
+                        && !(sites.records().find(SiteRecords.PLEDGE, held.getPlan()) instanceof Pledge pledge
+                                && pledge.home() == held.getHome()))
+                .collect(Collectors.toMap(SiteLeaseStatus::getPlan, SiteLeaseStatus::getHome, Math::max));
+    }
+
+    /** Whether a host may hold a lease, although this database may not even know its peer site. */
+    boolean suspected(State state) {
+        return !unknown().isEmpty()
+                || state.stored().replicated().values().stream()
+                        .anyMatch(vm -> vm.part().witnessed())
+                || state.health().values().stream()
+                        .anyMatch(host -> host.report() instanceof Report report
+                                && !report.hardware()
+                                        .networking()
+                                        .withoutSiteLease()
+                                        .isEmpty());
     }
 
     /** A home that has moved gets no order, so what still lives of it stays guarded. */

@@ -3,12 +3,15 @@ package io.holdfast.manager.sites;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.decision.placement.HomeGuard;
+import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.StandingAlarms;
 import io.holdfast.protocol.peersite.LeaseWord;
+import io.holdfast.protocol.peersite.SiteWord;
 import io.holdfast.protocol.site.Pledge;
+import io.holdfast.protocol.site.Standing;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +34,8 @@ final class SiteLeases {
     private final Jobs<String> tellers;
     private final StandingAlarms legs;
     private final StandingAlarms frozen;
+    private final StandingAlarms unknown;
+    private final Map<String, Long> unknownNanos = new HashMap<>();
     private final Map<String, Long> legLostNanos = new HashMap<>();
 
     SiteLeases(Sites sites) {
@@ -39,6 +44,7 @@ final class SiteLeases {
         primary = new PrimaryLeases(sites, witnesses);
         standby = new StandbyGrants(sites, witnesses);
         tellers = sites.frame().workers().jobs("site-witness");
+        unknown = sites.frame().alarms().standing();
         legs = sites.frame().alarms().standing();
         frozen = sites.frame().alarms().standing();
     }
@@ -79,6 +85,24 @@ final class SiteLeases {
                 || !standby.reliance(plan).promised().isEmpty();
     }
 
+    /**
+     * Before the guests of this home are freed without the standby's consent.
+     *
+     * @throws ProblemException the peer or its witness tells of a failover
+     */
+    void requireNoFailover(String peer, String plan, long home) {
+        Standing atWitness = witnesses.standing(peer, plan);
+        if (atWitness.home() > home
+                || (sites.sights().word(peer) instanceof Sights.Seen<SiteWord> heard
+                        && heard.value().getPlansList().stream()
+                                .anyMatch(its -> its.getId().equals(plan) && its.getHome() > home))) {
+            throw SiteText.TAKEN_OVER.refusal(peer);
+        }
+        if (!atWitness.grants(home)) {
+            throw SiteText.TAKING_OVER.refusal(peer);
+        }
+    }
+
     static String subject(Plan plan) {
         return Sights.aboutVm(plan, "witness");
     }
@@ -113,6 +137,12 @@ final class SiteLeases {
         if (!(sites.plan(id) instanceof Plan plan) || !HomeGuard.mayTell(plan.state())) {
             return;
         }
+        // The home changes sides with each number. Only a site that has stored one tells it to the witness.
+        long ahead = witnesses.answer(plan).standing().home() - plan.home().number();
+        if (plan.home().here() && ahead % 2 == 1) {
+            plan.store(new SiteRequest.HeardOfHome(id, plan.home().number() + ahead, true, 0));
+            return;
+        }
         if (plan.home().here()) {
             primary.keep(plan);
         } else {
@@ -144,6 +174,14 @@ final class SiteLeases {
         }
         legLostNanos.keySet().retainAll(lame);
         legs.clearExcept(lame);
+        Set<String> forgotten = states.isEmpty() ? Set.of() : primary.unknown().keySet();
+        for (String id : forgotten) {
+            if (now - unknownNanos.computeIfAbsent(id, _ -> now) >= PATIENCE_NANOS) {
+                unknown.raise(Message.ALARM_SITE_LEASE_UNKNOWN, id, List.of(id));
+            }
+        }
+        unknownNanos.keySet().retainAll(forgotten);
+        unknown.clearExcept(forgotten);
         List<String> vms =
                 states.stream().flatMap(state -> primary.frozen(state).stream()).toList();
         if (vms.isEmpty()) {

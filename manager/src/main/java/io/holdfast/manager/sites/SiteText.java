@@ -166,6 +166,18 @@ enum SiteText {
     NOT_RECOVERED(
             "{0} stays a replica: {1}. Mend that, choose another point, or name no time.",
             "{0} 仍是容灾副本：{1}。请排除故障、选择其他恢复点，或不指定时刻。"),
+    NO_LEASE(
+            "No site lease is named {0}. Name a plan of this primary site, or the id that the alarm shows.",
+            "没有名为 {0} 的站点租约。请指定本主站点的计划，或告警中显示的标识。"),
+    TAKEN_OVER(
+            "{0} has taken these VMs over. Use them there, and power them off here.",
+            "{0} 已接管这些虚拟机。请在那里使用它们，并将本站点的虚拟机断电。"),
+    TAKING_OVER(
+            "The site witness says that {0} is failing over. Wait for that, or cancel it there. If that site is lost for good, stop the witness and try again.",
+            "站点见证表明 {0} 正在进行故障切换。请等待其完成，或在那里取消。如果该站点已永久丢失，请停止站点见证后重试。"),
+    UNKNOWN_LEASE(
+            "Guests still run under a site lease without a plan. End it first: holdfast recovery-plan thaw {0} --confirm {0}",
+            "仍有客户机在不属于任何计划的站点租约下运行。请先结束它：holdfast recovery-plan thaw {0} --confirm {0}"),
     MORE("{0} more", "另有 {0} 项"),
     AWAITS_PEER("Waiting for the peer site {0}", "正在等待对端站点 {0}"),
     AWAITS_WORD(

@@ -54,10 +54,27 @@ final class WitnessLine {
 
     /** @throws ProblemException it does not answer under this code */
     void ask(String peer, PeerWitness witness, Map<String, Standing> plans) {
+        long askedNanos = sites.frame().workers().nanos();
+        answers.put(peer, new Sights.Seen<>(exchange(witness, plans), askedNanos));
+        failures.remove(peer);
+    }
+
+    /** Asks now, and changes nothing there. A silent witness knows nothing. */
+    Standing standing(String peer, String plan) {
+        try {
+            return of(peer).map(witness ->
+                            exchange(witness, Map.of(plan, Standing.NONE)).get(plan))
+                    .map(Question.Answer::standing)
+                    .orElse(Standing.NONE);
+        } catch (ProblemException silent) {
+            return Standing.NONE;
+        }
+    }
+
+    private Map<String, Question.Answer> exchange(PeerWitness witness, Map<String, Standing> plans) {
         WitnessCode code = code(witness);
         List<Question> questions = new ArrayList<>(List.of(Question.of(Question.Kind.TELL, NO_PLAN, Standing.NONE)));
         plans.forEach((plan, standing) -> questions.add(Question.of(Question.Kind.TELL, plan, standing)));
-        long askedNanos = sites.frame().workers().nanos();
         try {
             Iterator<String> lines = LeaseWire.ask(
                             witness.url(),
@@ -69,8 +86,7 @@ final class WitnessLine {
             for (Question each : questions) {
                 heard.put(each.plan(), each.read(lines.next(), code.key(each.kind(), each.plan())));
             }
-            answers.put(peer, new Sights.Seen<>(heard, askedNanos));
-            failures.remove(peer);
+            return heard;
         } catch (IOException e) {
             throw SiteText.WITNESS_FAILS.refusal(witness.address(), String.valueOf(e.getMessage()));
         }

@@ -9,6 +9,7 @@ import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.sites.peers.PeerWitness;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.site.LeaseWire;
+import io.holdfast.protocol.site.Pledge;
 import io.holdfast.protocol.site.WitnessCode;
 import io.javalin.http.Context;
 import java.net.URI;
@@ -18,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Sets and removes the site witness of a peer site, and answers that site's hosts. */
+/** Sets and removes the site witness of a peer site, answers that site's hosts, and thaws guests. */
 record WitnessRoutes(Sites sites, SiteLeases leases) {
     private static final String WITNESS = "/peer-sites/{site}/witness";
     private static final String ADDRESS = "10.3.0.10:7440";
@@ -27,6 +28,7 @@ record WitnessRoutes(Sites sites, SiteLeases leases) {
         return List.of(
                 Route.put(WITNESS, this::put),
                 Route.delete(WITNESS, this::remove),
+                Route.post("/site-leases/{lease}/actions/thaw", this::thaw),
                 Route.get(
                         "/site-grants",
                         context -> Answers.json(
@@ -66,9 +68,46 @@ record WitnessRoutes(Sites sites, SiteLeases leases) {
         sites.records().alone(() -> {
             String peer = sites.records().peer(context.pathParam("site")).name();
             requireFree(peer, "");
+            leases.primary.unknown().keySet().stream().findFirst().ifPresent(id -> {
+                throw SiteText.UNKNOWN_LEASE.refusal(id);
+            });
             sites.records().put(SiteRecords.WITNESS, peer, null);
         });
         context.status(204);
+    }
+
+    private void thaw(Context context) {
+        String name = context.pathParam("lease");
+        Fields fields = Fields.of(context.body());
+        RecoveryPlanJson.require(fields.text("confirm").equals(name), "confirm", name);
+        fields.end();
+        sites.records().current();
+        if (sites.named(name) instanceof Plan plan) {
+            thawPlan(plan);
+        } else if (leases.primary.unknown().get(name) instanceof Long home) {
+            sites.records().peers().forEach(peer -> leases.requireNoFailover(peer.name(), name, home));
+            leases.primary.release(name, Pledge.none(home));
+        } else {
+            throw SiteText.refusalWith(404, SiteText.NO_LEASE.of(name));
+        }
+        context.status(204);
+    }
+
+    private void thawPlan(Plan plan) {
+        if (!plan.mayAct()) {
+            throw SiteText.OLD_DATABASE.refusal();
+        }
+        if (!plan.home().here()) {
+            throw SiteText.AT_PRIMARY.refusal(plan.name(), plan.peer());
+        }
+        leases.requireNoFailover(plan.peer(), plan.id(), plan.home().number());
+        sites.records().alone(() -> {
+            if (!(sites.plan(plan.id()) instanceof Plan now
+                    && now.home().number() == plan.home().number())) {
+                throw SiteText.TAKEN_OVER.refusal(plan.peer());
+            }
+            leases.primary.release(plan.id(), leases.primary.pledge(plan));
+        });
     }
 
     /** Another witness knows nothing of the grants that this one gives. */
