@@ -34,6 +34,8 @@ const vm = (name, ageMillis, more) => ({
 const run = (kind, hours, proof, lostMillis) => ({
   kind,
   task: kind,
+  plan: "shop",
+  actor: "admin",
   state: "done",
   startedAt: ago(hours * hourMillis),
   proof,
@@ -93,9 +95,12 @@ const replicas = plans[0].replication.vms.map(({ name, points, pointAt }) => ({
 
 export function answer({ method, path }) {
   if (method !== "GET") return undefined;
-  return { "/peer-sites": { items: [site] }, "/recovery-plans": { items: plans }, "/replicas": { items: replicas } }[
-    path
-  ];
+  return {
+    "/peer-sites": { items: [site] },
+    "/recovery-plans": { items: plans },
+    "/replicas": { items: replicas },
+    "/recovery-reports": { items: plans[0].replication.runs },
+  }[path];
 }
 
 export const dialogs = {

@@ -144,6 +144,9 @@ async function part() {
   await east.action("removePlan", east.plan);
   await east.submit("ReplicationDialog DELETE /recovery-plans/{plan}");
   for (const here of [east, west]) await here.sees(here.text("sites.noPlans"));
+  const saved = east.page.waitForEvent("download");
+  await east.page.locator('a[download="recovery-reports.json"]').click();
+  assert.equal(await (await saved).failure(), null);
   await east.action("removeSite", east.row("west"));
   await east.press("siteActions DELETE /peer-sites/{site}", east.agree);
   await east.sees(east.text("sites.noSites"));

@@ -158,6 +158,8 @@ export const sitesEn = {
   thaw: "Thaw guests",
   thawMeans:
     "The guests run without their site lease until standby and witness are back. First make sure that nobody fails over at {{site}}. Otherwise the VMs will run at both sites.",
+  reports: "Reports",
+  actor: "Ordered by",
   confirmHome: "Confirm home",
   confirmHomeMeans:
     "First make sure that nobody has ordered a failover at {{site}}. Otherwise the VMs will run at both sites.",
@@ -312,6 +314,8 @@ export const sitesZh: typeof sitesEn = {
   thaw: "解冻客户机",
   thawMeans:
     "在备站点和站点见证恢复之前，客户机将在没有站点租约的情况下运行。请先确保没有人在 {{site}} 执行故障切换，否则虚拟机会在两个站点同时运行。",
+  reports: "报告",
+  actor: "下达人",
   confirmHome: "确认归属",
   confirmHomeMeans: "请先确认没有人在 {{site}} 下达过故障切换。否则虚拟机会在两个站点同时运行。",
 };

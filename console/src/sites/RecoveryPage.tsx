@@ -10,6 +10,7 @@ import type { Light } from "../model/types";
 import { useCells } from "./cells";
 import { PlanPanel } from "./PlanPanel";
 import { Replicas } from "./Replicas";
+import { Reports } from "./Reports";
 import { editPlan, editSite, siteActions } from "./siteActions";
 import { type Site, usePlans, useSites } from "./sites";
 import "./sites.css";
@@ -55,6 +56,7 @@ export function RecoveryPage() {
         ))}
         {plans.data?.length === 0 ? <p className="muted">{t("sites.noPlans")}</p> : null}
         <Replicas />
+        {plans.data ? <Reports plans={plans.data} /> : null}
       </div>
     </div>
   );

@@ -31,6 +31,20 @@ async function showPlan(change: Partial<Schemas["PlanReplication"]>) {
   const writes = managerAnswers({
     "GET /recovery-plans": { items: [{ ...settings, name: "shop", replication }] },
     "GET /replicas": { items: [{ id: "1", name: "files", plan: "", points: [at("09:00:07"), at("10:30:00")] }] },
+    "GET /recovery-reports": {
+      items: [
+        {
+          task: "t",
+          kind: "switch-over",
+          plan: "gone",
+          actor: "ana",
+          state: "done",
+          lostMillis: 0,
+          rtoMillis: 1,
+          vms: [],
+        },
+      ],
+    },
     "GET /peer-sites": { items: [{ name: "east", state: "unreachable" }] },
   });
   await show(<RecoveryPage />);
@@ -97,6 +111,11 @@ it("a replica without a plan is recovered from the chosen point, as a new VM", a
       ["POST /vms/1/actions/recover", { before: at("09:00:07"), newName: "clean", start: true }],
     ]),
   );
+});
+
+it("the report of a removed plan names who ordered the run", async () => {
+  await showPlan({});
+  expect((await screen.findByText("gone")).closest("tr")?.textContent).toContain("ana");
 });
 
 it("an edit keeps every setting of the plan", async () => {

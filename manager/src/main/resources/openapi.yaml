@@ -3308,6 +3308,17 @@ paths:
       responses:
         '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
+  /recovery-reports:
+    get:
+      operationId: listRecoveryReports
+      x-role: viewer
+      summary: The ended drills, switch-overs and failovers on replicas, the newest first. They last as long as the audit, also without their plan.
+      parameters:
+        - {name: plan, in: query, schema: {type: string}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 99999, default: 100}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/PlanRun'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /replicas:
     get:
       operationId: listReplicas
@@ -4242,6 +4253,8 @@ components:
       required: [kind, task, state, startedAt, proof, lostMillis, rtoMillis, failure, vms]
       properties:
         kind: {type: string, examples: [drill, switch-over, failover]}
+        plan: {type: string}
+        actor: {type: string, description: Who has ordered it}
         task: {type: string}
         state: {type: string, examples: [running, done, failed, cancelled]}
         startedAt: {type: string, format: date-time}

@@ -9,7 +9,6 @@ import io.holdfast.lab.SitesFigures.Harm;
 import io.holdfast.lab.SitesOracle.Boot;
 import java.util.List;
 import java.util.Map;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** The cases of {@link SitesBench} in which the guest, or a copy of it, starts at the other site, or must not. */

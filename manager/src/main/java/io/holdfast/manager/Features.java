@@ -119,7 +119,14 @@ record Features(
                 frame.clusters(), frame.calls(), frame.box(), frame.keys(), backupRecords, frame.workers());
         RemoteDisks remotes = new RemoteDisks(frame, imports);
         VolumesFeature volumes = VolumesFeature.add(frame, repositories, remotes);
-        ReplicaPlans replicas = SitesFeature.add(frame, volumes, readiness, backupRecords, identity.version());
+        ReplicaPlans replicas = SitesFeature.add(
+                frame,
+                volumes,
+                readiness,
+                backupRecords,
+                audit,
+                () -> people.forwarder().settings().retentionDays(),
+                identity.version());
         BackupsFeature backups = BackupsFeature.add(
                 frame, backupRecords, repositories, volumes.maker(), readiness, replicas, settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);

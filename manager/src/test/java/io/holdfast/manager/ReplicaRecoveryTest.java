@@ -226,4 +226,28 @@ class ReplicaRecoveryTest {
         sites.awaitRpo(vms[0]);
         sites.assertRunsOnlyAt(b, vms[2]);
     }
+
+    @Test
+    void theAuditTellsHowAnOrderEndedAndItsReportOutlivesThePlan() {
+        String vm = sites.replicated(a);
+        assertThat(run(b, vm, "failover", WORD)).contains("still runs");
+        delete(vm);
+        a.must("DELETE", "/recovery-plans/" + vm, "");
+        assertThat(recover(b, vm, "")).isEqualTo("done");
+        a.agents.advance(Duration.ofSeconds(61));
+        JsonNode report = b.get("/recovery-reports?plan=" + vm).at("/items/0");
+        assertThat(report.path("state").asText()).isEqualTo("failed");
+        String actor = report.path("actor").asText();
+        assertThat(b.get("/audit")
+                        .path("items")
+                        .valueStream()
+                        .map(entry -> entry.path("outcome").asText() + ": "
+                                + entry.at("/text/en").asText())
+                        .filter(line -> line.endsWith(" " + vm)))
+                .containsExactly(
+                        "done: " + actor + " recovered the replica " + vm,
+                        "done: " + actor + " ordered the recovery of the replica " + vm,
+                        "failed: " + actor + " tried to complete a failover of the recovery plan " + vm,
+                        "done: " + actor + " ordered a failover of the recovery plan " + vm);
+    }
 }

@@ -82,6 +82,7 @@ class SiteCommandsTest {
         awaitRole(trials, "primary");
         trials.type("recovery-plan show shop --points", "west", "RTO");
         trials.type("recovery-plan remove shop --force", "shop").untilTaken();
+        trials.type("recovery-plan reports shop", "shop", "RTO", "≥");
         trials.type("peer-site remove west", "west");
         return trials;
     }

@@ -111,6 +111,20 @@ public record ReplicationView(Session session) {
         }
     }
 
+    /** A line for each run of any plan. */
+    public void history(List<Api.PlanRun> runs) {
+        Table table = session.table("started", "recoveryPlan", "kind", "orderedBy", "state", ">dataLost", ">rto");
+        runs.forEach(run -> table.row(
+                View.time(run.startedAt()),
+                View.value(run.plan()),
+                Cell.of(word("run", run.kind())),
+                View.value(run.actor()),
+                View.code(session, run.state()),
+                lost(run, run.lostMillis()),
+                span(run.rtoMillis())));
+        table.print(session.terminal(), session.words().of("none.recoveryReports"));
+    }
+
     private void below(Table table) {
         if (!table.isEmpty()) {
             session.terminal().line("");

@@ -47,7 +47,7 @@ public final class RecoveryPlanCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do: list, show, set, add-vm, remove-vm, remove, drill, switch-over, failover, failback, thaw or confirm-home");
+                "say what to do: list, show, reports, set, add-vm, remove-vm, remove, drill, switch-over, failover, failback, thaw or confirm-home");
     }
 
     @Command(name = "list", description = "All plans, with their last runs")
@@ -118,6 +118,20 @@ public final class RecoveryPlanCommands implements Runnable {
             }
             view.reports(plan.replication().runs());
         });
+    }
+
+    @Command(name = "reports", description = "The ended runs on replicas, also of removed plans")
+    int reports(
+            @Parameters(paramLabel = "NAME", arity = "0..1", defaultValue = "") String name,
+            @Option(names = "--limit", paramLabel = "N", defaultValue = "100", description = "Default: 100")
+                    int limit) {
+        Session session = root.session();
+        return session.show(
+                session.api()
+                        .get(ApiClient.query(
+                                "/recovery-reports", Map.of("plan", name, "limit", String.valueOf(limit)))),
+                Api.ListRecoveryReportsAnswer::new,
+                answer -> new ReplicationView(session).history(answer.items()));
     }
 
     private static Api.RecoveryPlan require(Session session, String name) {

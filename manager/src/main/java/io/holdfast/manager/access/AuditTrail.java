@@ -144,6 +144,19 @@ public final class AuditTrail {
         return new AuditedRequest(pending(deed, Outcome.BEGUN, changes), pending(deed, Outcome.DONE, changes), changes);
     }
 
+    /** Runs what stores the end of work that was ordered earlier. If it can, it takes the entry along. */
+    public void ending(Deed deed, Outcome outcome, Runnable store) {
+        List<AuditChange> changes = new CopyOnWriteArrayList<>();
+        PendingEntry entry = pending(deed, outcome, changes);
+        new AuditedRequest(entry, entry, changes).answer(() -> {
+            store.run();
+            return true;
+        });
+        if (!entry.stored()) {
+            keep(deed, outcome);
+        }
+    }
+
     private PendingEntry pending(Deed deed, Outcome outcome, List<AuditChange> changes) {
         return new PendingEntry(() -> line(deed, outcome, 0, changes), changes);
     }

@@ -133,6 +133,7 @@ public final class Permissions {
             viewer            GET    /replicas                                       cluster
             administrator     POST   /vms/{vm}/actions/recover                       cluster  two
             administrator     POST   /site-leases/{lease}/actions/thaw                        two
+            viewer            GET    /recovery-reports
             viewer            GET    /peer-sites
             administrator     PUT    /peer-sites/{site}                                       one
             administrator     DELETE /peer-sites/{site}                                       one

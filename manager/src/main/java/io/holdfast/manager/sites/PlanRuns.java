@@ -38,10 +38,12 @@ final class PlanRuns {
 
     private final Sites sites;
     private final Tasks tasks;
+    private final Reports reports;
     private final Jobs<String> jobs;
     private final Map<String, Progress> shown = new ConcurrentHashMap<>();
 
-    PlanRuns(Sites sites) {
+    PlanRuns(Sites sites, Reports reports) {
+        this.reports = reports;
         this.sites = sites;
         tasks = sites.frame().tasks();
         jobs = sites.frame().workers().jobs("recovery-plan");
@@ -129,22 +131,26 @@ final class PlanRuns {
         } else if (run.over()) {
             return;
         } else if (!(sites.plan(run.plan()) instanceof Plan plan)) {
-            replace(run, run.ended(TaskText.GONE.of(task.subject().name())));
+            replace(task, run, run.ended(TaskText.GONE.of(task.subject().name())));
         } else if (!plan.mayAct()) {
             throw SiteText.OLD_DATABASE.refusal();
         } else if (run.cancelledBy().isEmpty() && !task.cancelledBy().isEmpty()) {
-            replace(run, run.cancelled(task.cancelledBy()));
+            replace(task, run, run.cancelled(task.cancelledBy()));
         } else {
-            replace(run, course.step(plan, run, progress -> shown.put(task.id(), progress)));
+            replace(task, run, course.step(plan, run, progress -> shown.put(task.id(), progress)));
         }
     }
 
     /** Unless another run has ended or cancelled it meanwhile. */
-    private void replace(PlanRun read, PlanRun next) {
+    private void replace(Task task, PlanRun read, PlanRun next) {
         if (!next.equals(read)) {
             sites.records().alone(() -> {
                 if (read.equals(sites.records().find(SiteRecords.RUN, read.id()))) {
-                    sites.records().put(SiteRecords.RUN, read.id(), next);
+                    if (next.over()) {
+                        reports.end(task.subject().name(), next);
+                    } else {
+                        sites.records().put(SiteRecords.RUN, read.id(), next);
+                    }
                 }
             });
         }
@@ -167,17 +173,16 @@ final class PlanRuns {
             sites.records().runs(run.plan()).stream()
                     .filter(other -> !other.over())
                     .forEach(other -> replace(
+                            task,
                             other,
                             other.kind() == PlanRun.Kind.DRILL
                                     ? other.cancelled(run.actor())
                                     : other.ended(SiteText.OVERTAKEN.of())));
             sites.records().put(SiteRecords.RUN, run.id(), run);
         } else {
-            sites.records()
-                    .put(
-                            SiteRecords.RUN,
-                            run.id(),
-                            run.ended(SiteText.BUSY.of(task.subject().name())));
+            reports.end(
+                    task.subject().name(),
+                    run.ended(SiteText.BUSY.of(task.subject().name())));
         }
     }
 

@@ -41,7 +41,7 @@ record PlanView(Sites sites, SiteLeases leases) {
                                 problems(sites, plan).stream().map(Words::text).toList())
                         .vms(entries.stream().map(entry -> of(plan, entry)).toList())
                         .runs(sites.records().runs(plan.id()).stream()
-                                .map(PlanView::of)
+                                .map(run -> of(plan.name(), run))
                                 .toList()));
     }
 
@@ -127,10 +127,12 @@ record PlanView(Sites sites, SiteLeases leases) {
                 .toList();
     }
 
-    private static Api.PlanRun of(PlanRun run) {
+    static Api.PlanRun of(String plan, PlanRun run) {
         return new Api.PlanRun()
                 .kind(Texts.code(run.kind()))
                 .task(run.id())
+                .plan(plan)
+                .actor(run.actor())
                 .state(run.over() ? Texts.code(run.end().stage()) : "running")
                 .startedAt(Texts.instant(run.orderedMillis()))
                 .proof(code(run.proof()))

@@ -138,7 +138,7 @@ final class ReplicaRecovery {
         vm.disks().forEach(disk -> sites.frame().keys().require(disk.keyId()));
     }
 
-    void drive(Consumer<Progress> show) throws InterruptedException {
+    void drive(Reports reports, Consumer<Progress> show) throws InterruptedException {
         long epoch = sites.frame().leadership().epoch();
         while (tasks.leadsIn(epoch)
                 && tasks.get(task.id()).orElse(null) instanceof TaskStatus status
@@ -151,7 +151,7 @@ final class ReplicaRecovery {
                 now = PlanStart.passes(refused) ? Progress.RUNNING : Progress.failed(Words.of(refused));
             }
             if (now.over() && tasks.leadsIn(epoch)) {
-                tasks.finish(task.id(), now);
+                reports.end(task, now);
                 return;
             }
             if (!now.over()) {

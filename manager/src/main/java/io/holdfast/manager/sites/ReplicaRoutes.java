@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** Lists replicas, and takes the order to recover one. */
 final class ReplicaRoutes {
+    static final String RECOVER = "/vms/{vm}/actions/recover";
+
     private final Sites sites;
     private final Map<String, Progress> shown = new ConcurrentHashMap<>();
 
@@ -31,7 +33,7 @@ final class ReplicaRoutes {
         this.sites = sites;
     }
 
-    static void add(Sites sites) {
+    static void add(Sites sites, Reports reports) {
         ReplicaRoutes routes = new ReplicaRoutes(sites);
         Tasks tasks = sites.frame().tasks();
         Jobs<String> jobs = sites.frame().workers().jobs("replica-recovery");
@@ -42,14 +44,13 @@ final class ReplicaRoutes {
                 TaskKind.REPLICA_RECOVERY,
                 task -> jobs.begin(task.id(), () -> {
                     try {
-                        new ReplicaRecovery(sites, task).drive(progress -> routes.shown.put(task.id(), progress));
+                        new ReplicaRecovery(sites, task)
+                                .drive(reports, progress -> routes.shown.put(task.id(), progress));
                     } finally {
                         routes.shown.remove(task.id());
                     }
                 }));
-        sites.frame()
-                .serve(List.of(
-                        Route.get("/replicas", routes::list), Route.post("/vms/{vm}/actions/recover", routes::order)));
+        sites.frame().serve(List.of(Route.get("/replicas", routes::list), Route.post(RECOVER, routes::order)));
     }
 
     private void list(Context context) {

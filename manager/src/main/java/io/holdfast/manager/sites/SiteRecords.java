@@ -27,6 +27,7 @@ final class SiteRecords {
     static final RecordKind<Reliance> RELIANCE = new RecordKind<>("site-reliance", Reliance.class);
     static final RecordKind<ReplicaPoints.Noted> POINTS = new RecordKind<>("site-points", ReplicaPoints.Noted.class);
     static final RecordKind<ReplicaPoints.Left> LEFT = new RecordKind<>("site-left", ReplicaPoints.Left.class);
+    static final RecordKind<Reports.Kept> REPORT = new RecordKind<>("site-report", Reports.Kept.class);
 
     private final Records records;
 
@@ -34,7 +35,7 @@ final class SiteRecords {
         records = new Records(
                 frame.ledger(),
                 frame.leadership()::epoch,
-                List.of(PEER, PLAN, RUN, DEFINITION, WITNESS, PLEDGE, RELIANCE, POINTS, LEFT));
+                List.of(PEER, PLAN, RUN, DEFINITION, WITNESS, PLEDGE, RELIANCE, POINTS, LEFT, REPORT));
     }
 
     /** See {@link Records#current}. */
@@ -69,6 +70,11 @@ final class SiteRecords {
         records.store(byId.entrySet().stream()
                 .map(each -> kind.row(each.getKey(), each.getValue()))
                 .toList());
+    }
+
+    void putEnded(Reports.Kept report) {
+        String id = report.run().id();
+        records.store(List.of(RUN.row(id, report.run()), REPORT.row(id, report)));
     }
 
     Collection<PeerSite> peers() {

@@ -1,5 +1,6 @@
 package io.holdfast.manager.sites;
 
+import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.frame.Frame;
@@ -11,6 +12,7 @@ import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.Workers;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /** Replication to peer sites, and recovery plans on replicas. */
@@ -23,13 +25,21 @@ public final class SitesFeature {
 
     /** @return what the routes of all recovery plans need */
     public static ReplicaPlans add(
-            Frame frame, VolumesFeature volumes, ReadinessDesk readiness, BackupRecords backups, String version) {
+            Frame frame,
+            VolumesFeature volumes,
+            ReadinessDesk readiness,
+            BackupRecords backups,
+            AuditTrail audit,
+            IntSupplier retentionDays,
+            String version) {
         SiteRecords records = new SiteRecords(frame);
         Sites sites = new Sites(frame, records, new Sights(frame.workers()), new Definitions(records));
         Predicate<String> isBackupPlan =
                 name -> backups.current().all(BackupRecords.PLAN).containsKey(name);
         SiteLeases leases = new SiteLeases(sites);
-        PlanRuns runs = new PlanRuns(sites);
+        Reports reports = new Reports(sites, audit, retentionDays);
+        frame.serve(List.of(Route.get("/recovery-reports", reports::list)));
+        PlanRuns runs = new PlanRuns(sites, reports);
         runs.add(TaskKind.SITE_SWITCH_OVER, PlanRun.Kind.SWITCH_OVER, _ -> switchOver(sites));
         runs.add(TaskKind.SITE_FAILOVER, PlanRun.Kind.FAILOVER, options -> new SiteFailover(sites, leases, options));
         PeerLine line = new PeerLine(sites);
@@ -41,14 +51,15 @@ public final class SitesFeature {
                 new PeerExchange(sites, line, runs, isBackupPlan),
                 new PlanKeeper(sites, volumes),
                 new HostOrders(sites, leases.primary),
-                watch);
+                watch,
+                reports);
         frame.workers().every("site-leases", PAUSE, leases::step);
         frame.serve(new PeerRoutes(sites, leases.witnesses).routes());
         frame.serve(new WitnessRoutes(sites, leases).routes());
         PlanRoutes orders = new PlanRoutes(sites, runs, leases);
         frame.serve(orders.routes());
         ReplicaDrills.add(orders, readiness);
-        ReplicaRoutes.add(sites);
+        ReplicaRoutes.add(sites, reports);
         frame.serve(List.of(Route.get(PeerLine.PATH, context -> line.answer(context, word))));
         return new PlanEdits(sites, new PlanView(sites, leases), isBackupPlan);
     }
@@ -60,7 +71,7 @@ public final class SitesFeature {
     }
 
     private static void start(
-            Sites sites, PeerExchange exchange, PlanKeeper keeper, HostOrders orders, RpoWatch watch) {
+            Sites sites, PeerExchange exchange, PlanKeeper keeper, HostOrders orders, RpoWatch watch, Reports reports) {
         Workers workers = sites.frame().workers();
         Jobs<String> questions = workers.jobs("peer-site");
         Jobs<String> keepers = workers.jobs("replicas");
@@ -77,6 +88,7 @@ public final class SitesFeature {
         });
         workers.every("replication-records", TIDY, () -> {
             if (sites.leads()) {
+                sites.records().alone(reports::tidy);
                 sites.records().alone(keeper::tidy);
             }
         });
