@@ -22,6 +22,7 @@ import { Unplaced } from "./Unplaced";
 import { cardsPerPage, useClusterView } from "./useClusterView";
 
 const NextSteps = lazy(async () => ({ default: (await import("./NextSteps")).NextSteps }));
+const SiteNotice = lazy(async () => ({ default: (await import("../sites/Glance")).SiteNotice }));
 const Pagination = lazy(() => import("antd/es/pagination"));
 const ClusterPower = lazy(async () => ({ default: (await import("../readiness/ClusterPower")).ClusterPower }));
 
@@ -78,6 +79,9 @@ export function ClusterPage() {
       </div>
       <div className="notes">
         <HaBanner cluster={cluster} />
+        <Suspense>
+          <SiteNotice />
+        </Suspense>
         <Suspense>
           {cluster && hosts.some((host) => host.work?.kind === "shutdown") ? <ClusterPower cluster={cluster} /> : null}
         </Suspense>

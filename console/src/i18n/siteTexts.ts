@@ -94,7 +94,7 @@ export const sitesEn = {
   since: "{{number}} since {{time}}",
   report: "Report",
   kind: {
-    drill: "Drill",
+    drill: "Test failover",
     "switch-over": "Switch-over",
     failover: "Failover",
   },
@@ -113,7 +113,7 @@ export const sitesEn = {
   confirm: "To confirm, type the name of the plan",
   moved: "The plan has changed sites meanwhile. Close this dialog, and look again.",
   lacking: "VMs for which no such point is known: {{number}}. Without one, a VM stays down.",
-  drill: "Drill",
+  drill: "Test failover",
   drillMeans:
     "A test failover: copies of the replicas start in the network {{network}}. The real VMs and their replication go on.",
   drillAloneMeans:

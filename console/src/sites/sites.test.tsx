@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import type { Schemas } from "../api/client";
 import { managerAnswers, press, type } from "../testing/manager";
 import { show } from "../testing/render";
+import { SiteNotice, VmRecovery } from "./Glance";
 import { instantsOf, lossOf, pointOf } from "./points";
 import { RecoveryPage } from "./RecoveryPage";
 
@@ -116,6 +117,19 @@ it("a replica without a plan is recovered from the chosen point, as a new VM", a
 it("the report of a removed plan names who ordered the run", async () => {
   await showPlan({});
   expect((await screen.findByText("gone")).closest("tr")?.textContent).toContain("ana");
+});
+
+it("other pages tell of a failover, and of a VM whose replication has never worked", async () => {
+  const replication = { homeProof: "person", rpoMet: true, vms: [{ ...db, id: "1", ageMillis: null }] };
+  managerAnswers({ "GET /recovery-plans": { items: [{ ...settings, name: "shop", replication }] } });
+  await show(
+    <>
+      <SiteNotice />
+      <VmRecovery vm={{ id: "1", recoveryPlan: "shop" }} />
+    </>,
+  );
+  await screen.findByText("shop: failed over to this site");
+  expect(screen.getByText("shop: RPO not met").getAttribute("href")).toBe("/disaster-recovery");
 });
 
 it("an edit keeps every setting of the plan", async () => {

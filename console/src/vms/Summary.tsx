@@ -8,6 +8,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
 import { ScreenPicture } from "../screen/ScreenPicture";
+import { VmRecovery } from "../sites/Glance";
 import { firmwares } from "./firmwares";
 import { systemOf, useGuest } from "./guest";
 import { IfSeen } from "./IfSeen";
@@ -88,6 +89,7 @@ function General({ vm, detail }: Props) {
         ...(guest?.hostName ? [[words.t("vmPage.hostName"), guest.hostName] as const] : []),
         [words.t("vmPage.system"), guest?.system || systemOf(detail) || unknown],
         [words.t("table.protection"), protection],
+        [words.t("page.recovery"), <VmRecovery key="recovery" vm={vm} />],
       ]}
     />
   );

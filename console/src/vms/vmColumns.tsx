@@ -101,6 +101,7 @@ export function useVmColumns(filter: VmFilter, isPaged: boolean): Column<Row>[] 
         ),
     },
     optional("priority", "vmHa.priority", ({ detail }) => words.t(`vmHa.priorities.${detail.priority ?? "medium"}`)),
+    optional("recoveryPlan", "page.recovery", ({ vm }) => vm.recoveryPlan || words.t("glance.none")),
     optional("contact", "vmCard.contact", ({ detail }) => detail.contact),
     optional("notes", "vmCard.notes", ({ detail }) => detail.notes),
     optional("networks", "list.networks", ({ detail }) => distinct(detail.nics.map(({ network }) => network))),
