@@ -1,6 +1,5 @@
 package io.holdfast.agent;
 
-import io.holdfast.agent.storage.nfs.NfsParking;
 import static io.holdfast.agent.Workers.daemon;
 
 import io.grpc.ChannelCredentials;
@@ -46,6 +45,7 @@ import io.holdfast.agent.state.StatusBoard;
 import io.holdfast.agent.state.WatchdogTrialFiles;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.storage.nfs.NfsParking;
 import io.holdfast.agent.storage.san.VolumeGroups;
 import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.system.HostProcesses;
@@ -243,8 +243,11 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         vms = new VmCommands(parts);
         halted = new HaltedGuests(parts, waits::excused, Workers.bounded("halted", 4));
         waking = new Waking(parts, welcomes::last);
-        NfsParking nfs = new NfsParking(Path.of(configuration.emulator()), Workers.bounded("nfs", 1), board.agent().getParksOnNfs());
-status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking, ends, nfs);
+        NfsParking nfs = new NfsParking(
+                Path.of(configuration.emulator()),
+                Workers.bounded("nfs", 1),
+                board.agent().getParksOnNfs());
+        status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking, ends, nfs);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
         heartbeats = new GuestHeartbeats(
                 localRuns,

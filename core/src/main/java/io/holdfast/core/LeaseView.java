@@ -69,19 +69,23 @@ public record LeaseView(List<Seen> newest, long lastChangeNanos) {
     }
 
     /** Somebody reads the host's slot on this datastore right now, be it unwritten. */
-public static boolean inSight(StepDraft turn, HostId host, DatastoreId datastore) {
-return turn.health.values().stream()
-.anyMatch(observer -> observer.report() instanceof Report report && fresh(turn, observer)
-&& report.observationsOf(host).stream().anyMatch(slot -> slot.datastore().equals(datastore) && counts(observer, slot)));
-}
+    public static boolean inSight(StepDraft turn, HostId host, DatastoreId datastore) {
+        return turn.health.values().stream()
+                .anyMatch(observer -> observer.report() instanceof Report report
+                        && fresh(turn, observer)
+                        && report.observationsOf(host).stream()
+                                .anyMatch(slot -> slot.datastore().equals(datastore) && counts(observer, slot)));
+    }
 
-private static boolean fresh(StepDraft turn, HostHealth observer) {
-return observer.reporting() && turn.nanos() - observer.heardNanos() <= 3_000_000L * turn.settings().reportIntervalMillis();
-}
+    private static boolean fresh(StepDraft turn, HostHealth observer) {
+        return observer.reporting()
+                && turn.nanos() - observer.heardNanos()
+                        <= 3_000_000L * turn.settings().reportIntervalMillis();
+    }
 
-private static LeaseView among(StepDraft turn, HostId host, Predicate<LeaseObservation> wanted) {
+    private static LeaseView among(StepDraft turn, HostId host, Predicate<LeaseObservation> wanted) {
         TreeMap<DatastoreId, List<Seen>> byDatastore = null;
-        
+
         for (HostHealth observer : turn.health.values()) {
             Report report = observer.report();
             if (report == null || !fresh(turn, observer)) {

@@ -140,16 +140,16 @@ class GateTest {
     }
 
     @Test
-void oneFreePlaceCostsOneHostItsPower() {
-world = full(6, 29, World.ISCSI);
-world.hosts.values().forEach(host -> host.watchdogArmed = false);
-world.run(1000);
-world.bmcMillis = 2000;
-pause(world, 90_000, hosts(world, 1, 5));
-assertThat(world.sent(Command.PowerOff.class)).hasSize(1);
-}
+    void oneFreePlaceCostsOneHostItsPower() {
+        world = full(6, 29, World.ISCSI);
+        world.hosts.values().forEach(host -> host.watchdogArmed = false);
+        world.run(1000);
+        world.bmcMillis = 2000;
+        pause(world, 90_000, hosts(world, 1, 5));
+        assertThat(world.sent(Command.PowerOff.class)).hasSize(1);
+    }
 
-@Test
+    @Test
     void aGuestThatWasKeptLeavesWhenThereIsRoom() {
         world = full(2, 10, World.ISCSI);
         cut(true, world.at(1));

@@ -1,11 +1,11 @@
 package io.holdfast.core;
 
-import io.holdfast.core.inventory.Datastore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.HaSettings;
@@ -278,13 +278,13 @@ class PassthroughTest {
 
     @Test
     void checkWarnsOfAVmThatEndsMoreSlowlyThanTheWatchdogAllows() {
-assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_NOT_PARKED);
-world = World.withDefaults(3, 0, new Datastore.Location.SharedPath("/mnt/nas"));
-hostsReportTheirDevices();
-assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_ENDS_SLOWLY);
-}
+        assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_NOT_PARKED);
+        world = World.withDefaults(3, 0, new Datastore.Location.SharedPath("/mnt/nas"));
+        hostsReportTheirDevices();
+        assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_ENDS_SLOWLY);
+    }
 
-private List<Finding> findingsOfALargeVm() {
+    private List<Finding> findingsOfALargeVm() {
         equip(1, FIRST);
         Vm large = World.machine(1)
                 .withRequested(RequestedState.STOPPED)

@@ -94,16 +94,16 @@ class RealStorageTest {
         assertThat(Told.alarms(world)).isEmpty();
     }
 
-@Test
-void aHostThatDialsItsNfsServerAMinuteAfterTheOthersKeepsItsGuests() {
-world.withTwoLegs();
-mounted(new NfsMount(NfsMount.Flaw.NONE, "3", 0), 0);
-world.hosts.values().forEach(host -> host.storageCut = true);
-world.run(120_000);
-world.at(2).storageCut = false;
-world.at(3).storageCut = false;
-world.run(62_000);
-assertThat(world.firstRunsGoOn()).isTrue();
-world.until(35_000, () -> world.on(1).isEmpty());
-}
+    @Test
+    void aHostThatDialsItsNfsServerAMinuteAfterTheOthersKeepsItsGuests() {
+        world.withTwoLegs();
+        mounted(new NfsMount(NfsMount.Flaw.NONE, "3", 0), 0);
+        world.hosts.values().forEach(host -> host.storageCut = true);
+        world.run(120_000);
+        world.at(2).storageCut = false;
+        world.at(3).storageCut = false;
+        world.run(62_000);
+        assertThat(world.firstRunsGoOn()).isTrue();
+        world.until(35_000, () -> world.on(1).isEmpty());
+    }
 }

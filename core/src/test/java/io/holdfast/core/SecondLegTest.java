@@ -259,20 +259,20 @@ class SecondLegTest {
                 .isBetween(38_000L, 41_000L);
     }
 
-@Test
-void theGraceEndsOnAHostThatHasBegunToParkItsGuests() {
-assertThat(failoverAfterParkingFor(10_000)).isBetween(38_000L, 41_000L);
-assertThat(failoverAfterParkingFor(80_000)).isLessThan(12_000L);
-}
+    @Test
+    void theGraceEndsOnAHostThatHasBegunToParkItsGuests() {
+        assertThat(failoverAfterParkingFor(10_000)).isBetween(38_000L, 41_000L);
+        assertThat(failoverAfterParkingFor(80_000)).isLessThan(12_000L);
+    }
 
-private static long failoverAfterParkingFor(int millis) {
-World nfs = onNfs();
-nfs.run(60_000);
-VmId there = nfs.on(1).getFirst();
-nfs.at(1).unboundedWrites = false;
-nfs.run(millis);
-nfs.at(1).bmcDead = true;
-nfs.at(1).powerOff();
-return nfs.until(60_000, () -> nfs.state.placements().get(there).run() == 2);
-}
+    private static long failoverAfterParkingFor(int millis) {
+        World nfs = onNfs();
+        nfs.run(60_000);
+        VmId there = nfs.on(1).getFirst();
+        nfs.at(1).unboundedWrites = false;
+        nfs.run(millis);
+        nfs.at(1).bmcDead = true;
+        nfs.at(1).powerOff();
+        return nfs.until(60_000, () -> nfs.state.placements().get(there).run() == 2);
+    }
 }

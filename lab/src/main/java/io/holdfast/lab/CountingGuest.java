@@ -1,7 +1,5 @@
 package io.holdfast.lab;
 
-import java.util.stream.Stream;
-import java.util.List;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -13,10 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * A guest of one sector, for hosts that are emulated themselves. It reads the count in its second sector once, and then
@@ -110,14 +110,16 @@ final class CountingGuest {
     /** Waits until a count on this LUN moves. Copies and snapshots have counts too, which stand still. */
     static CountingGuest writingTo(Path lun, CountingGuest... known) {
         List<Long> taken = Stream.of(known).map(guest -> guest.offset).toList();
-Map<Long, Integer> first = new HashMap<>();
+        Map<Long, Integer> first = new HashMap<>();
         for (long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LIMIT_MILLIS);
                 System.nanoTime() < end;
                 Waiting.pause(500)) {
             for (long at = SECTOR; at < lun.toFile().length(); at += CLUSTER) {
                 ByteBuffer sector = read(lun, at);
                 int count = sector.getInt(Long.BYTES);
-                if (sector.getLong(0) == MARK && !taken.contains(at) && first.computeIfAbsent(at, _ -> count) != count) {
+                if (sector.getLong(0) == MARK
+                        && !taken.contains(at)
+                        && first.computeIfAbsent(at, _ -> count) != count) {
                     return new CountingGuest(lun, at);
                 }
             }

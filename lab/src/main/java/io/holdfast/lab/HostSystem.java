@@ -60,11 +60,11 @@ record HostSystem(Programs programs, String release) {
 
     /** The host boots this system from now on, and logs to that folder. */
     void putOn(SanHost host, Path logs) {
-putOn(host, logs, this, "true");
-}
+        putOn(host, logs, this, "true");
+    }
 
-/** The same with the kernel of another release, and a script. */
-void putOn(SanHost host, Path logs, HostSystem ofKernel, String beforeAgent) {
+    /** The same with the kernel of another release, and a script. */
+    void putOn(SanHost host, Path logs, HostSystem ofKernel, String beforeAgent) {
         List<String> options = new ArrayList<>(options(logs));
         if (foreign()) {
             options.add("root=" + layers());

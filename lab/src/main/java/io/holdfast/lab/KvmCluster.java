@@ -67,7 +67,7 @@ final class KvmCluster implements AutoCloseable {
     /** Gives what each host runs, by its own word. */
     Map<String, String> addHosts() {
         small.addHosts();
-        
+
         for (SanHost host : hosts()) {
             api.patch("/hosts/" + host.name(), Map.of("networks", List.of(Map.of("name", NETWORK, "bridge", "vmbr0"))));
         }

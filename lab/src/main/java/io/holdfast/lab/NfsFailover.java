@@ -29,7 +29,10 @@ record NfsFailover(PausedSmallCluster cluster) {
         int count = cluster.guest().count();
         Waiting.until(
                 () -> other.qemuCommandLines().stream()
-                        .anyMatch(line -> QemuWatch.guest(line).map(QemuWatch::vm).filter(SmallCluster.VM::equals).isPresent()),
+                        .anyMatch(line -> QemuWatch.guest(line)
+                                .map(QemuWatch::vm)
+                                .filter(SmallCluster.VM::equals)
+                                .isPresent()),
                 200,
                 LIMIT_MILLIS,
                 () -> small.cluster().describe(SmallCluster.VM));

@@ -90,10 +90,10 @@ final class NfsServer implements AutoCloseable {
     }
 
     String run(String script) {
-return vm.run(script);
-}
+        return vm.run(script);
+    }
 
-Path disk() {
+    Path disk() {
         return disk;
     }
 

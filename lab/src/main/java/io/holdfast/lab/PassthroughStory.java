@@ -28,8 +28,7 @@ final class PassthroughStory {
 
     private static final long GRACE_MILLIS = 30_000;
 
-/** A {@link SectorGuest}. It has no device at first, and so shows when a guest is parked. */
-
+    /** A {@link SectorGuest}. It has no device at first, and so shows when a guest is parked. */
     private static final String NEIGHBOUR = "neighbour";
 
     /** An exit to KVM is slow on an emulated host, so the guest probes and prints little. */
@@ -241,8 +240,10 @@ final class PassthroughStory {
         Waiting.pause(WATCHDOG_MILLIS * 3L / 2);
         require(!first.boot().isEmpty(), "the watchdog has reset " + first.name());
         require(first.qemus().equals(plain.pid()), "the parked QEMU is not the only one: " + first.qemus());
-        require(first.run("cat /run/agent.log").contains("its devices are stopped"), "the watchdog had to wait for the end of " + VM);
-figures.put("killedWhileNeighbourParked", true);
+        require(
+                first.run("cat /run/agent.log").contains("its devices are stopped"),
+                "the watchdog had to wait for the end of " + VM);
+        figures.put("killedWhileNeighbourParked", true);
         return first.name() + " is cut off; it has killed the guest, and parked its neighbour";
     }
 

@@ -17,9 +17,9 @@ record PauseCase(String name, Place place, Away away, int seconds) {
         DIRECTORY,
         CEPH,
         SAN,
-NFS,
-NFS_ON_DEBIAN_13
-}
+        NFS,
+        NFS_ON_DEBIAN_13
+    }
 
     enum Away {
         STORAGE,
@@ -69,8 +69,8 @@ NFS_ON_DEBIAN_13
             new PauseCase("storage-5min-nfs", Place.NFS, Away.STORAGE, 300),
             new PauseCase("one-host-3s-nfs", Place.NFS, Away.ONE_HOST, 3),
             new PauseCase("one-host-12s-nfs", Place.NFS, Away.ONE_HOST, 12),
-new PauseCase("one-leaves-nfs", Place.NFS_ON_DEBIAN_13, Away.ONE_HOST_UNTIL_ONE_LEAVES, 0),
-new PauseCase("both-5min-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_NETWORKS, 300));
+            new PauseCase("one-leaves-nfs", Place.NFS_ON_DEBIAN_13, Away.ONE_HOST_UNTIL_ONE_LEAVES, 0),
+            new PauseCase("both-5min-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_NETWORKS, 300));
 
     /** The longer pauses of one host show all that these do. */
     private static final List<PauseCase> ONLY_BY_NAME = List.of(
@@ -112,7 +112,7 @@ new PauseCase("both-5min-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_NETWORKS, 300))
 
     private Outage begin(PausedCluster cluster, int trial) {
         cluster.beforeFault();
-Lab lab = cluster.lab();
+        Lab lab = cluster.lab();
         return switch (away) {
             case STORAGE, STORAGE_AND_LEADER -> cluster.storageAway(trial);
             case MANAGEMENT -> Outage.ofSwitches(lab, List.of(Network.MANAGEMENT));

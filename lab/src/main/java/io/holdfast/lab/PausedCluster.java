@@ -23,9 +23,9 @@ interface PausedCluster extends AutoCloseable {
     void signOfLife(LabHost host, boolean given);
 
     /** Gives the guests work that the fault is to interrupt. */
-default void beforeFault() {}
+    default void beforeFault() {}
 
-/** For each host, what changes when it is reset or switched off. */
+    /** For each host, what changes when it is reset or switched off. */
     Map<String, String> hostBoots();
 
     /** For each guest, what changes when it is started anew. */

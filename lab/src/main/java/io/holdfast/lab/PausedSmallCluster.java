@@ -48,9 +48,9 @@ final class PausedSmallCluster implements PausedCluster {
 
     static PausedSmallCluster onNfs(Terminal terminal) throws IOException {
         return onNfs(new SmallCluster("nfs", true), terminal);
-}
+    }
 
-static PausedSmallCluster onNfs(SmallCluster small, Terminal terminal) throws IOException {
+    static PausedSmallCluster onNfs(SmallCluster small, Terminal terminal) throws IOException {
         NfsServer server = new NfsServer(small.lab());
         Path disk = CountingGuest.disk(small.lab().paths().root());
         try (Progress progress = new Progress(terminal)) {
@@ -80,10 +80,10 @@ static PausedSmallCluster onNfs(SmallCluster small, Terminal terminal) throws IO
     }
 
     NfsServer server() {
-return nfs.orElseThrow();
-}
+        return nfs.orElseThrow();
+    }
 
-CountingGuest guest() {
+    CountingGuest guest() {
         return guest;
     }
 

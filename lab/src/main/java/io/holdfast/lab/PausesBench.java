@@ -79,9 +79,9 @@ final class PausesBench implements Callable<Integer> {
             NfsServer.fetchPackages(Programs.here());
         }
         if (place == PauseCase.Place.NFS_ON_DEBIAN_13) {
-NfsCluster.prepare();
-}
-return Instance.launch(keep, place == PauseCase.Place.PAIR);
+            NfsCluster.prepare();
+        }
+        return Instance.launch(keep, place == PauseCase.Place.PAIR);
     }
 
     private int oneLabAfterTheOther(List<List<PauseCase>> labs) throws IOException, InterruptedException {
@@ -111,7 +111,7 @@ return Instance.launch(keep, place == PauseCase.Place.PAIR);
             case CEPH -> new PausedLab(Session.begin(options.on(LabOptions.Storage.CEPH), terminal));
             case SAN -> PausedSmallCluster.onSan(terminal);
             case NFS -> PausedSmallCluster.onNfsWithBmcs(terminal);
-case NFS_ON_DEBIAN_13 -> NfsCluster.build(terminal).withTimeToPark();
+            case NFS_ON_DEBIAN_13 -> NfsCluster.build(terminal).withTimeToPark();
         };
     }
 

@@ -61,9 +61,9 @@ enum Setup {
             all.add("The servers share this machine's kernel, so AppArmor does not confine the guests.");
         }
         if (this == NFS) {
-all.add("That kernel can't reset its own connections, so no guest is parked, and leases hold 30 s longer.");
-}
-if (this == SAN) {
+            all.add("That kernel can't reset its own connections, so no guest is parked, and leases hold 30 s longer.");
+        }
+        if (this == SAN) {
             all.add("The array is tgt, and its second path uses the business network.");
         }
         return all;

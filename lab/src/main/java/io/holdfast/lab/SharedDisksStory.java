@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 final class SharedDisksStory {
     private static final String MAKER = "lab/src/main/resources/io/holdfast/lab/shared/image.sh";
     private static final long PAUSE_MILLIS = 30_000;
-private static final String FILE = "/data/records";
+    private static final String FILE = "/data/records";
     private static final String ACK = "ACK";
 
     private final Lab lab;
@@ -114,7 +114,7 @@ private static final String FILE = "/data/records";
         Cluster.step(progress, "agents", cluster::addHosts);
         Cluster.step(progress, "shared disks", this::declare);
         Cluster.step(progress, "pause of all hosts", this::pauseAll);
-Cluster.step(progress, "guest clusters", _ -> form());
+        Cluster.step(progress, "guest clusters", _ -> form());
         Cluster.step(progress, "power loss", this::powerLoss);
         Cluster.step(progress, "pause", this::pause);
         Cluster.step(progress, "a living guest is fenced", _ -> fenceLiving());
@@ -140,20 +140,21 @@ Cluster.step(progress, "guest clusters", _ -> form());
     }
 
     /** It comes before OCFS2 is mounted, whose own heartbeat would not wait so long. */
-private String pauseAll(Progress.Step step) {
-List<SharingGuest> guests = Stream.concat(first.both().stream(), second.both().stream()).toList();
-guests.forEach(guest -> guest.ask("touch /before-pause"));
-Outage outage = Outage.ofSwitches(lab, List.of(Network.MANAGEMENT, Network.STORAGE));
-Waiting.pause(PAUSE_MILLIS);
-outage.repair().run();
-cluster.awaitLeases(step);
-Waiting.pause(PAUSE_MILLIS / 6);
-guests.forEach(guest -> guest.ask("test -e /before-pause && dd if=/dev/sda of=/dev/null count=1"));
-figures.put("outlastedMillis", PAUSE_MILLIS);
-return "all four members outlast " + PAUSE_MILLIS / 1000 + " s without storage and manager";
-}
+    private String pauseAll(Progress.Step step) {
+        List<SharingGuest> guests =
+                Stream.concat(first.both().stream(), second.both().stream()).toList();
+        guests.forEach(guest -> guest.ask("touch /before-pause"));
+        Outage outage = Outage.ofSwitches(lab, List.of(Network.MANAGEMENT, Network.STORAGE));
+        Waiting.pause(PAUSE_MILLIS);
+        outage.repair().run();
+        cluster.awaitLeases(step);
+        Waiting.pause(PAUSE_MILLIS / 6);
+        guests.forEach(guest -> guest.ask("test -e /before-pause && dd if=/dev/sda of=/dev/null count=1"));
+        figures.put("outlastedMillis", PAUSE_MILLIS);
+        return "all four members outlast " + PAUSE_MILLIS / 1000 + " s without storage and manager";
+    }
 
-/** Without inline data, mkfs leaves out a directory's index, and fsck reports that. So indexes are off too. */
+    /** Without inline data, mkfs leaves out a directory's index, and fsck reports that. So indexes are off too. */
     private String form() {
         Parallel.run(List.of(
                 () -> {

@@ -17,7 +17,7 @@ final class SmallCluster implements AutoCloseable {
     private final Cluster cluster;
     private final ManagerClient api;
     private final List<SanHost> hosts;
-private final long startMillis;
+    private final long startMillis;
 
     /**
      * @param storage how a host reaches its storage: {@code iscsi}, {@code nfs} or {@link SanHost#KVM}
@@ -31,7 +31,7 @@ private final long startMillis;
     SmallCluster(String storage, boolean resets, int luns) {
         lab = new Lab(new LabOptions(2, luns, false, LabOptions.DEFAULT_PROFILE));
         cluster = new Cluster(lab);
-startMillis = storage.equals(SanHost.KVM) ? LIMIT_MILLIS : 60_000;
+        startMillis = storage.equals(SanHost.KVM) ? LIMIT_MILLIS : 60_000;
         api = lab.client();
         lab.buildWithoutHosts();
         hosts = List.of(new SanHost(1, lab, storage, resets), new SanHost(2, lab, storage, resets));

@@ -1,12 +1,14 @@
 package io.holdfast.lab;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** What parking on NFS assumes of the kernel and of QEMU, on both Debian releases (docs/decisions/nfs.md). */
 class NfsCancelTest {
-private static final String SERVER = """
+    private static final String SERVER = """
         tar -C %s -c . | tar -C / -x --keep-directory-symlink
         modprobe -a nfsd nfsv3 sch_tbf
         mkdir -p /export /var/lib/nfs /run/rpcbind
@@ -23,8 +25,8 @@ private static final String SERVER = """
         mount.nfs 127.0.0.1:/export /mnt -o vers=3,proto=tcp,nolock,hard,timeo=50,retrans=1,rsize=4096,wsize=4096
         """;
 
-/** One request of QEMU becomes 512 of NFS, on a link that needs minutes for them. It goes on when some are done. */
-private static final String HALF_DONE = """
+    /** One request of QEMU becomes 512 of NFS, on a link that needs minutes for them. It goes on when some are done. */
+    private static final String HALF_DONE = """
         done_of() { awk -v op=$1: '$1 == op { print $2 }' /proc/self/mountstats; }
         exec 3<>/mnt/disk
         before=$(done_of %2$s)
@@ -33,43 +35,48 @@ private static final String HALF_DONE = """
         until [ $(done_of %2$s) -gt $((before + 8)) ]; do sleep 0.2; done
         """;
 
-private static final String CANCEL = """
+    private static final String CANCEL = """
         umount -cif /mnt || true
         tc qdisc del dev lo root
         wait
         """;
 
-private static final String TOUCH = """
+    private static final String TOUCH = """
         touch -a - >&3 &
         until grep -q 'D (' /proc/$!/status && grep nfs_setattr /proc/$!/stack; do sleep 0.2; done
         cat /proc/$!/stack
         """;
 
-@ParameterizedTest
-@ValueSource(strings = {"bookworm", "trixie"})
-void aCancelledReadGivesZerosOnlyInTheOlderQemuAndATouchWaitsForWrites(String release) {
-Programs programs = Programs.here();
-Instance.prepareGuest(programs);
-NfsCluster.prepare();
-HostSystem system = HostSystem.named(programs, release);
-String qemuIo = qemuIo(system);
-try (SmallVm vm = new SmallVm(programs, system.kernel(), List.of("512"))) {
-vm.run(SERVER.formatted(Programs.quoted(List.of(NfsServer.packages(programs).toString()))));
-String read = vm.run(HALF_DONE.formatted(qemuIo, "READ", "read -P 65") + CANCEL);
-assertThat(read).contains("read 2097152/2097152 bytes");
-assertThat(read.contains("Pattern verification failed")).as(read).isEqualTo(release.equals("bookworm"));
-assertThat(vm.run(HALF_DONE.formatted(qemuIo, "WRITE", "write -P 66") + TOUCH + CANCEL)).contains("inode_dio_wait");
-}
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"bookworm", "trixie"})
+    void aCancelledReadGivesZerosOnlyInTheOlderQemuAndATouchWaitsForWrites(String release) {
+        Programs programs = Programs.here();
+        Instance.prepareGuest(programs);
+        NfsCluster.prepare();
+        HostSystem system = HostSystem.named(programs, release);
+        String qemuIo = qemuIo(system);
+        try (SmallVm vm = new SmallVm(programs, system.kernel(), List.of("512"))) {
+            vm.run(SERVER.formatted(
+                    Programs.quoted(List.of(NfsServer.packages(programs).toString()))));
+            String read = vm.run(HALF_DONE.formatted(qemuIo, "READ", "read -P 65") + CANCEL);
+            assertThat(read).contains("read 2097152/2097152 bytes");
+            assertThat(read.contains("Pattern verification failed")).as(read).isEqualTo(release.equals("bookworm"));
+            assertThat(vm.run(HALF_DONE.formatted(qemuIo, "WRITE", "write -P 66") + TOUCH + CANCEL))
+                    .contains("inode_dio_wait");
+        }
+    }
 
-/** That of another release runs with its own libraries. */
-private static String qemuIo(HostSystem system) {
-if (!system.foreign()) {
-return "qemu-io";
-}
-List<String> layers = List.of(system.layers().split(":", -1));
-String libraries = "/usr/lib/x86_64-linux-gnu";
-return Programs.quoted(List.of(layers.getLast() + libraries + "/ld-linux-x86-64.so.2", "--library-path",
-String.join(libraries + ":", layers) + libraries, layers.getFirst() + "/usr/bin/qemu-io"));
-}
+    /** That of another release runs with its own libraries. */
+    private static String qemuIo(HostSystem system) {
+        if (!system.foreign()) {
+            return "qemu-io";
+        }
+        List<String> layers = List.of(system.layers().split(":", -1));
+        String libraries = "/usr/lib/x86_64-linux-gnu";
+        return Programs.quoted(List.of(
+                layers.getLast() + libraries + "/ld-linux-x86-64.so.2",
+                "--library-path",
+                String.join(libraries + ":", layers) + libraries,
+                layers.getFirst() + "/usr/bin/qemu-io"));
+    }
 }

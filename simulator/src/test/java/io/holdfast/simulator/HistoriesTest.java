@@ -214,23 +214,23 @@ class HistoriesTest {
     }
 
     @Test
-void noVmIsImportedWhileItsHostIsUnheardAndItsSlotOutOfSight() {
-Schedule schedule = Schedule.parse("898258/agent-stopped@203670+11382:1.0,database-restored@204099+0:0.1,"
-+ "storage-switch-down@205256+35017:0.0");
-History.Outcome outcome = History.run(9_004_641, Options.DEFAULT, ProductRules.REAL, schedule, true);
-assertThat(outcome.violation()).isNull();
-assertThat(outcome.trace()).contains("refuses ImportVm");
-}
+    void noVmIsImportedWhileItsHostIsUnheardAndItsSlotOutOfSight() {
+        Schedule schedule = Schedule.parse("898258/agent-stopped@203670+11382:1.0,database-restored@204099+0:0.1,"
+                + "storage-switch-down@205256+35017:0.0");
+        History.Outcome outcome = History.run(9_004_641, Options.DEFAULT, ProductRules.REAL, schedule, true);
+        assertThat(outcome.violation()).isNull();
+        assertThat(outcome.trace()).contains("refuses ImportVm");
+    }
 
-@Test
-void aGuestThatIsBeingLockedOutTakesAPlace() {
-Schedule schedule = Schedule.parse("775508/storage-cut@70874+17176:2.0,management-cut-in@191944+48679:1.1,"
-+ "disk-full@203150+58452:2.0,host-unseen@416135+21465:2.0,rack-switch-down@526251+75428:0.1");
-History.Outcome outcome = History.run(14_240_714, Options.DEFAULT, ProductRules.REAL, schedule, false);
-assertThat(outcome.violation()).isNull();
-}
+    @Test
+    void aGuestThatIsBeingLockedOutTakesAPlace() {
+        Schedule schedule = Schedule.parse("775508/storage-cut@70874+17176:2.0,management-cut-in@191944+48679:1.1,"
+                + "disk-full@203150+58452:2.0,host-unseen@416135+21465:2.0,rack-switch-down@526251+75428:0.1");
+        History.Outcome outcome = History.run(14_240_714, Options.DEFAULT, ProductRules.REAL, schedule, false);
+        assertThat(outcome.violation()).isNull();
+    }
 
-@Test
+    @Test
     void aGuestGoesOnByAnOrderOfBeforeTheRestore() {
         Schedule schedule = Schedule.parse("690578/operator-maintenance@187950+54674:0.0,"
                 + "agent-stopped@188422+33826:2.1,database-restored@211596+0:0.0");

@@ -149,9 +149,13 @@ class ScriptedSabotageTest {
                         cut("Gate", "priority", null)),
                 broken(
                         "room is promised twice",
-                        "GateTest.oneFreePlaceCostsOneHostItsPower", cut("RestartPlanning.elsewhere", "preferredHost", null)),
-broken("room is promised again during a lock-out", "GateTest.oneFreePlaceCostsOneHostItsAccessToCeph",
-cut("RestartPlanning.elsewhere", "preferredHost", null), cut("RestartPlanning.elsewhere", "lockedOut", false)),
+                        "GateTest.oneFreePlaceCostsOneHostItsPower",
+                        cut("RestartPlanning.elsewhere", "preferredHost", null)),
+                broken(
+                        "room is promised again during a lock-out",
+                        "GateTest.oneFreePlaceCostsOneHostItsAccessToCeph",
+                        cut("RestartPlanning.elsewhere", "preferredHost", null),
+                        cut("RestartPlanning.elsewhere", "lockedOut", false)),
                 broken(
                         "a program waits for the patience",
                         "GateTest.aProgramThatAsksForAGuestsEndDoesNotWaitForThePatience",

@@ -1,11 +1,11 @@
 package io.holdfast.agent.fence;
 
-import io.holdfast.agent.storage.nfs.NfsParking;
 import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.StatusBoard;
 import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.storage.nfs.NfsParking;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.vm.LocalRun;
@@ -30,7 +30,7 @@ public final class AgentStatusWriter {
     private final Waking waking;
     private final RunEnds ends;
     private final NfsParking nfs;
-private final ProcessId self;
+    private final ProcessId self;
 
     public AgentStatusWriter(
             StatusBoard board,
@@ -39,8 +39,9 @@ private final ProcessId self;
             RunJournal journal,
             Leases leases,
             Waking waking,
-            RunEnds ends, NfsParking nfs) {
-this.nfs = nfs;
+            RunEnds ends,
+            NfsParking nfs) {
+        this.nfs = nfs;
         this.board = board;
         this.welcomes = welcomes;
         this.localRuns = localRuns;
@@ -101,8 +102,11 @@ this.nfs = nfs;
         }
         leases.grants().addTo(status.addAllHarmless(ends.harmless()));
         leases.sites().addTo(status);
-status.setParksOnNfs(nfs.possible(welcome.getDatastoresList(), localRuns.all().stream().map(LocalRun::pid).toList(),
-board.keeper().getCancelsNfs(), status.getWrittenNanos()));
+        status.setParksOnNfs(nfs.possible(
+                welcome.getDatastoresList(),
+                localRuns.all().stream().map(LocalRun::pid).toList(),
+                board.keeper().getCancelsNfs(),
+                status.getWrittenNanos()));
         status.addAllRuns(leases.tools().living());
         for (RunJournal.Entry end : journal.unacknowledgedEnds()) {
             status.addEndedBuilder().setVmId(end.vmId()).setRun(end.run());

@@ -55,7 +55,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final ProcessWatch watch = new ProcessWatch();
     private final StorageSockets sockets = new StorageSockets();
     private final NfsRequests nfs;
-private final LivingRuns runs;
+    private final LivingRuns runs;
     private final KeptLeases leases;
     private final Parking parking;
     private final SiteFreeze sites;
@@ -85,10 +85,11 @@ private final LivingRuns runs;
                 : new WelcomeMemory(host.stateDirectory()).last();
         HostProcesses processes = new HostProcesses(host.hostId());
         leases = new KeptLeases(host, areas, this, this);
-nfs = new NfsRequests(board::agent, () -> welcome, leases::answers, this::changed);
-nfs.takeOver(board.keeper());
-runs = new LivingRuns(board::agent, () -> welcome, processes, watch, sockets, nfs);
-        parking = new Parking(board.keeper().getFrozenList(), () -> welcome, sockets, nfs, this::changed, host.bootNanos());
+        nfs = new NfsRequests(board::agent, () -> welcome, leases::answers, this::changed);
+        nfs.takeOver(board.keeper());
+        runs = new LivingRuns(board::agent, () -> welcome, processes, watch, sockets, nfs);
+        parking = new Parking(
+                board.keeper().getFrozenList(), () -> welcome, sockets, nfs, this::changed, host.bootNanos());
         sites = new SiteFreeze(board.keeper().getSiteFrozenList(), board::agent, this::changed, host.bootNanos());
         fence = new SelfFence(leases, runs, parking, sites, nfs, this::changed, host.bootNanos());
         FormerIdentity former = new FormerIdentity(processes, watchdog);
@@ -121,7 +122,7 @@ runs = new LivingRuns(board::agent, () -> welcome, processes, watch, sockets, nf
         daemon("self-fence", fence);
         daemon("watchdog", feeder);
         daemon("nfs-requests", nfs);
-daemon("sign-of-life", sign);
+        daemon("sign-of-life", sign);
         daemon("vm-search", runs);
         daemon("former-trial", trial::disownFormer);
         daemon("agent", () -> {
@@ -235,7 +236,7 @@ daemon("sign-of-life", sign);
                             .setTimeoutMillis(watchdog.timeoutMillis())
                             .setIdentity(watchdog.identity()));
             leases.addTo(status);
-nfs.addTo(status);
+            nfs.addTo(status);
             board.post(status);
         }
     }

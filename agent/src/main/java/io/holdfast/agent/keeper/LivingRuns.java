@@ -8,7 +8,6 @@ import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.system.StorageSockets;
-import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -61,7 +60,8 @@ final class LivingRuns implements Runnable {
             Supplier<Welcome> welcome,
             HostProcesses processes,
             ProcessWatch watch,
-            StorageSockets sockets, NfsRequests nfs) {
+            StorageSockets sockets,
+            NfsRequests nfs) {
         this.agent = agent;
         this.welcome = welcome;
         this.processes = processes;

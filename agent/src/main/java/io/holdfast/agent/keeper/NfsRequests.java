@@ -1,133 +1,143 @@
 package io.holdfast.agent.keeper;
 
-import java.io.IOException;
-import io.holdfast.protocol.agent.KeeperStatus;
-import java.util.concurrent.Semaphore;
+import io.holdfast.agent.storage.nfs.Export;
+import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.GuardedRun;
-import java.util.function.Supplier;
-import java.util.List;
-import org.slf4j.LoggerFactory;
+import io.holdfast.protocol.agent.KeeperStatus;
 import io.holdfast.protocol.agent.Welcome;
-import org.slf4j.Logger;
-import java.util.function.Predicate;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import io.holdfast.protocol.agent.AgentStatus;
-import io.holdfast.agent.storage.nfs.Export;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
-* Cancels what the kernel holds for a silent NFS server, until the runs that have lost a lease are parked or gone
-* (docs/decisions/nfs.md). Once is not enough, because a cancelled request can bring forth another one.
-*
-* <p>A cancelled write has ended for its process, but may still wait in the connection. So no run counts as ended or
-* parked between a cancellation and the reset that follows it.
-*/
+ * Cancels what the kernel holds for a silent NFS server, until the runs that have lost a lease are parked or gone
+ * (docs/decisions/nfs.md). Once is not enough, because a cancelled request can bring forth another one.
+ *
+ * <p>A cancelled write has ended for its process, but may still wait in the connection. So no run counts as ended or
+ * parked between a cancellation and the reset that follows it.
+ */
 final class NfsRequests implements Runnable {
-private static final Logger LOG = LoggerFactory.getLogger(NfsRequests.class);
-private static final long ROUND_MILLIS = 20;
+    private static final Logger LOG = LoggerFactory.getLogger(NfsRequests.class);
+    private static final long ROUND_MILLIS = 20;
 
-private final Supplier<AgentStatus> agent;
-private final Supplier<Welcome> welcome;
-private final Predicate<String> answers;
-private final Runnable post;
-private final Semaphore wake = new Semaphore(0);
-private volatile boolean able;
-private volatile List<String> lost = List.of();
-private volatile List<Export> cancelled = List.of();
-private boolean failing;
+    private final Supplier<AgentStatus> agent;
+    private final Supplier<Welcome> welcome;
+    private final Predicate<String> answers;
+    private final Runnable post;
+    private final Semaphore wake = new Semaphore(0);
+    private volatile boolean able;
+    private volatile List<String> lost = List.of();
+    private volatile List<Export> cancelled = List.of();
+    private boolean failing;
 
-/**
-* @param answers whether a datastore serves this host
-* @param post publishes {@link #addTo}
-*/
-NfsRequests(Supplier<AgentStatus> agent, Supplier<Welcome> welcome, Predicate<String> answers, Runnable post) {
-this.agent = agent;
-this.welcome = welcome;
-this.answers = answers;
-this.post = post;
-}
+    /**
+     * @param answers whether a datastore serves this host
+     * @param post publishes {@link #addTo}
+     */
+    NfsRequests(Supplier<AgentStatus> agent, Supplier<Welcome> welcome, Predicate<String> answers, Runnable post) {
+        this.agent = agent;
+        this.welcome = welcome;
+        this.answers = answers;
+        this.post = post;
+    }
 
-/** Goes on from the keeper before this one, which may have died before its reset. */
-void takeOver(KeeperStatus former) {
-able = former.getCancelsNfs();
-cancelled = former.getCancelledNfsList().stream()
-.map(each -> new Export(each.getPoint(), new InetSocketAddress(InetAddress.ofLiteral(each.getServer()), each.getPort())))
-.toList();
-}
+    /** Goes on from the keeper before this one, which may have died before its reset. */
+    void takeOver(KeeperStatus former) {
+        able = former.getCancelsNfs();
+        cancelled = former.getCancelledNfsList().stream()
+                .map(each -> new Export(
+                        each.getPoint(),
+                        new InetSocketAddress(InetAddress.ofLiteral(each.getServer()), each.getPort())))
+                .toList();
+    }
 
-void addTo(KeeperStatus.Builder status) {
-status.setCancelsNfs(able);
-for (Export export : cancelled) {
-status.addCancelledNfsBuilder().setPoint(export.point())
-.setServer(export.server().getAddress().getHostAddress()).setPort(export.server().getPort());
-}
-}
+    void addTo(KeeperStatus.Builder status) {
+        status.setCancelsNfs(able);
+        for (Export export : cancelled) {
+            status.addCancelledNfsBuilder()
+                    .setPoint(export.point())
+                    .setServer(export.server().getAddress().getHostAddress())
+                    .setPort(export.server().getPort());
+        }
+    }
 
-/** Whether requests are cancelled on this host. */
-boolean inUse() {
-return able && agent.get().getParksOnNfs();
-}
+    /** Whether requests are cancelled on this host. */
+    boolean inUse() {
+        return able && agent.get().getParksOnNfs();
+    }
 
-/** Those of these datastores that are NFS exports. */
-List<Datastore> among(List<String> datastoreIds) {
-return welcome.get().getDatastoresList().stream()
-.filter(each -> Export.is(each) && datastoreIds.contains(each.getDatastoreId()))
-.toList();
-}
+    /** Those of these datastores that are NFS exports. */
+    List<Datastore> among(List<String> datastoreIds) {
+        return welcome.get().getDatastoresList().stream()
+                .filter(each -> Export.is(each) && datastoreIds.contains(each.getDatastoreId()))
+                .toList();
+    }
 
-/** Names the runs that have lost a lease, and are frozen or killed but may still write. Never waits. */
-void cancelFor(List<GuardedRun> runs) {
-lost = inUse() ? runs.stream().flatMap(run -> run.getDatastoresList().stream()).distinct().toList() : List.of();
-if (!lost.isEmpty()) {
-wake.release();
-}
-}
+    /** Names the runs that have lost a lease, and are frozen or killed but may still write. Never waits. */
+    void cancelFor(List<GuardedRun> runs) {
+        lost = inUse()
+                ? runs.stream()
+                        .flatMap(run -> run.getDatastoresList().stream())
+                        .distinct()
+                        .toList()
+                : List.of();
+        if (!lost.isEmpty()) {
+            wake.release();
+        }
+    }
 
-@Override
-public void run() {
-able = Export.cancellable();
-try {
-while (true) {
-if (lost.isEmpty() && cancelled.isEmpty()) {
-wake.acquire();
-}
-wake.drainPermits();
-try {
-round();
-failing = false;
-} catch (IOException | RuntimeException e) {
-if (!failing) {
-LOG.error("NFS requests can't be cancelled; it's tried again", e);
-}
-failing = true;
-}
-Thread.sleep(ROUND_MILLIS);
-}
-} catch (InterruptedException stop) {
-Thread.currentThread().interrupt();
-}
-}
+    @Override
+    public void run() {
+        able = Export.cancellable();
+        try {
+            while (true) {
+                if (lost.isEmpty() && cancelled.isEmpty()) {
+                    wake.acquire();
+                }
+                wake.drainPermits();
+                try {
+                    round();
+                    failing = false;
+                } catch (IOException | RuntimeException e) {
+                    if (!failing) {
+                        LOG.error("NFS requests can't be cancelled; it's tried again", e);
+                    }
+                    failing = true;
+                }
+                Thread.sleep(ROUND_MILLIS);
+            }
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+        }
+    }
 
-private synchronized void round() throws IOException {
-disconnect();
-cancelled = Export.of(among(lost.stream().filter(answers.negate()).toList()));
-if (!cancelled.isEmpty()) {
-post.run();
-for (Export export : cancelled) {
-export.cancel();
-}
-disconnect();
-}
-}
+    private synchronized void round() throws IOException {
+        disconnect();
+        cancelled = Export.of(among(lost.stream().filter(answers.negate()).toList()));
+        if (!cancelled.isEmpty()) {
+            post.run();
+            for (Export export : cancelled) {
+                export.cancel();
+            }
+            disconnect();
+        }
+    }
 
-/** Returns when no connection holds a write that was cancelled before this call. */
-synchronized void disconnect() throws IOException {
-if (!cancelled.isEmpty()) {
-for (Export export : cancelled) {
-export.disconnect();
-}
-cancelled = List.of();
-post.run();
-}
-}
+    /** Returns when no connection holds a write that was cancelled before this call. */
+    synchronized void disconnect() throws IOException {
+        if (!cancelled.isEmpty()) {
+            for (Export export : cancelled) {
+                export.disconnect();
+            }
+            cancelled = List.of();
+            post.run();
+        }
+    }
 }

@@ -1,13 +1,12 @@
 package io.holdfast.agent.keeper;
 
-import io.holdfast.protocol.agent.Datastore;
-import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.agent.system.Freezer;
 import io.holdfast.agent.system.FrozenProcess;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.system.StorageSockets;
-import io.holdfast.agent.system.WaitingPackets;
+import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.FrozenRun;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -41,8 +40,8 @@ final class Parking {
     private final Supplier<Welcome> welcome;
     private final StorageSockets sockets;
     private final NfsRequests nfs;
-private final FileWrites files = new FileWrites();
-private final QueuedWrites queued;
+    private final FileWrites files = new FileWrites();
+    private final QueuedWrites queued;
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<ProcessId, Entry> entries = new ConcurrentHashMap<>();
@@ -51,11 +50,13 @@ private final QueuedWrites queued;
     Parking(
             List<FrozenRun> former,
             Supplier<Welcome> welcome,
-            StorageSockets sockets, NfsRequests nfs, Runnable post,
+            StorageSockets sockets,
+            NfsRequests nfs,
+            Runnable post,
             LongSupplier bootNanos) {
         this.welcome = welcome;
         this.sockets = sockets;
-this.nfs = nfs;
+        this.nfs = nfs;
         queued = new QueuedWrites(welcome, sockets, QueuedWrites.ofKernel(nfs));
         this.post = post;
         this.bootNanos = bootNanos;
@@ -64,8 +65,8 @@ this.nfs = nfs;
 
     private void put(GuardedRun run, boolean parked) {
         Entry entry = new Entry(run, parked, bootNanos.getAsLong());
-entries.put(run.getProcess(), entry);
-files.forget(entry.process());
+        entries.put(run.getProcess(), entry);
+        files.forget(entry.process());
     }
 
     List<FrozenRun> list() {
@@ -91,10 +92,10 @@ files.forget(entry.process());
     /** Whether it can be proven of this run that no write is under way. */
     boolean possible(GuardedRun run) {
         List<String> others = new ArrayList<>(run.getDatastoresList());
-if (nfs.inUse() || parked(run)) {
-nfs.among(run.getDatastoresList()).forEach(export -> others.remove(export.getDatastoreId()));
-}
-return run.getParkable() && run.getProcess().getPid() != 0 && Drivers.writesNoFile(welcome.get(), others);
+        if (nfs.inUse() || parked(run)) {
+            nfs.among(run.getDatastoresList()).forEach(export -> others.remove(export.getDatastoreId()));
+        }
+        return run.getParkable() && run.getProcess().getPid() != 0 && Drivers.writesNoFile(welcome.get(), others);
     }
 
     /** Takes the next step with each of these runs. Gives those that can't be parked, and must be killed. */
@@ -158,15 +159,15 @@ return run.getParkable() && run.getProcess().getPid() != 0 && Drivers.writesNoFi
         process.resetConnections();
         boolean drained = FrozenProcess.drained(process.devices());
         List<Datastore> exports = nfs.among(entry.run().getDatastoresList());
-if (!still && !onBlockDevice(entry.run()) && exports.isEmpty() && process.stuck()) {
+        if (!still && !onBlockDevice(entry.run()) && exports.isEmpty() && process.stuck()) {
             throw new IOException("a thread does not come back from the kernel");
         }
         if (!still) {
-files.forget(process);
-}
-boolean writes = !still || !drained || (!exports.isEmpty() && files.remain(process, exports));
-// A kill may have taken its descriptors away while they were listed.
-if (writes || QemuProcesses.dying(process.pid())) {
+            files.forget(process);
+        }
+        boolean writes = !still || !drained || (!exports.isEmpty() && files.remain(process, exports));
+        // A kill may have taken its descriptors away while they were listed.
+        if (writes || QemuProcesses.dying(process.pid())) {
             queued.forget(entry.run().getProcess());
             return false;
         }
@@ -196,7 +197,7 @@ if (writes || QemuProcesses.dying(process.pid())) {
                         .map(GuardedRun::getProcess)
                         .noneMatch(entry.run().getProcess()::equals)) {
                     entries.remove(entry.run().getProcess());
-files.forget(process);
+                    files.forget(process);
                     queued.forget(entry.run().getProcess());
                 }
             } else if (entry.parked()

@@ -1,8 +1,8 @@
 package io.holdfast.agent.keeper;
 
-import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.StorageSockets;
+import io.holdfast.agent.system.WaitingPackets;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
@@ -45,13 +45,13 @@ final class QueuedWrites {
     }
 
     static Flush ofKernel(NfsRequests nfs) {
-return () -> {
-nfs.disconnect();
-WaitingPackets.drop();
-};
-}
+        return () -> {
+            nfs.disconnect();
+            WaitingPackets.drop();
+        };
+    }
 
-/** Ask again while it says yes. Only a flush counts that began after the run's last packet. */
+    /** Ask again while it says yes. Only a flush counts that began after the run's last packet. */
     synchronized boolean remain(GuardedRun run) throws IOException {
         ProcessId process = run.getProcess();
         if (StorageSockets.orphansHoldData(Drivers.ports(welcome.get(), run.getDatastoresList()))) {

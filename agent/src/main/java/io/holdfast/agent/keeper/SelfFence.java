@@ -1,6 +1,5 @@
 package io.holdfast.agent.keeper;
 
-import java.util.stream.Stream;
 import io.holdfast.agent.lease.GuardedTools;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.GuardedRun;
@@ -17,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +37,7 @@ final class SelfFence implements Runnable {
     private final Parking parking;
     private final SiteFreeze sites;
     private final NfsRequests nfs;
-private final Runnable post;
+    private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<RunId, VirtualMachine> killed = new ConcurrentHashMap<>();
     private final AtomicLong passes = new AtomicLong();
@@ -47,13 +47,15 @@ private final Runnable post;
             KeptLeases leases,
             LivingRuns runs,
             Parking parking,
-            SiteFreeze sites, NfsRequests nfs, Runnable post,
+            SiteFreeze sites,
+            NfsRequests nfs,
+            Runnable post,
             LongSupplier bootNanos) {
         this.leases = leases;
         this.runs = runs;
         this.parking = parking;
         this.sites = sites;
-this.nfs = nfs;
+        this.nfs = nfs;
         this.post = post;
         this.bootNanos = bootNanos;
     }
@@ -104,9 +106,10 @@ this.nfs = nfs;
             killOnLoss(parking.park(List.copyOf(toPark)));
         }
         nfs.cancelFor(Stream.concat(doomed.stream(), toPark.stream())
-.filter(run -> !parking.parked(run) && !run.getDatastoresList().stream().allMatch(leases::held))
-.toList());
-List<GuardedRun> unfrozen = sites.step(all, parking::holds);
+                .filter(run -> !parking.parked(run)
+                        && !run.getDatastoresList().stream().allMatch(leases::held))
+                .toList());
+        List<GuardedRun> unfrozen = sites.step(all, parking::holds);
         if (!unfrozen.isEmpty()) {
             kill(unfrozen, EndCause.END_CAUSE_SELF_FENCED, "its site lease has lapsed, and it could not be frozen");
         }

@@ -198,9 +198,9 @@ public final class FileLeaseArea implements LeaseArea {
     }
 
     private int opened() throws IOException {
-if (!arena.scope().isAlive()) {
-throw new IOException("the lease area of " + location + " has been closed");
-}
+        if (!arena.scope().isAlive()) {
+            throw new IOException("the lease area of " + location + " has been closed");
+        }
         if (descriptor == CLOSED) {
             // Looked up anew each time: the storage may be mounted after this process has started.
             descriptor = LibC.openDirect(place.find().toString(), LibC.O_RDWR | LibC.O_DSYNC);

@@ -253,8 +253,8 @@ public final class Leases implements AutoCloseable {
         byDatastore.values().forEach(DatastoreLease::close);
     }
 
-/** The keeper has been told to cancel the NFS requests of a run that loses its lease. */
-public boolean parksOnNfs() {
-return keeper.board().agent().getParksOnNfs();
-}
+    /** The keeper has been told to cancel the NFS requests of a run that loses its lease. */
+    public boolean parksOnNfs() {
+        return keeper.board().agent().getParksOnNfs();
+    }
 }

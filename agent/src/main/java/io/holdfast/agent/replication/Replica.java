@@ -420,7 +420,7 @@ final class Replica {
         if (id.equals(record().getPoint().getId())) {
             applyPending(false);
         } else if (kept.find(id).isPresent()) {
-keepNewestIfItFits();
+            keepNewestIfItFits();
         }
         ReplicaPoint point = record().getPoint();
         if (!record().getWhole() || !id.equals(point.getId())) {

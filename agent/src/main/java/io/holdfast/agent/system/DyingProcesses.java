@@ -24,7 +24,7 @@ public final class DyingProcesses {
 
     private static final long STILL_NANOS = 50_000_000;
     private static final long DEVICE_STILL_NANOS = 400_000_000;
-private static final long LOOK_NANOS = 1_000_000;
+    private static final long LOOK_NANOS = 1_000_000;
 
     /** For each process that was killed with its connections reset: the devices that may still hold its writes. */
     private final Map<ProcessId, List<Path>> silenced = new ConcurrentHashMap<>();
@@ -53,8 +53,8 @@ private static final long LOOK_NANOS = 1_000_000;
         FrozenProcess process = new FrozenProcess(id.getPid(), id.getStartTicks());
         try {
             // The reset of a device is slow at any size.
-boolean passed = process.passedDevice().isPresent();
-if (QemuProcesses.dying(id.getPid()) || (!passed && residentBytes(id.getPid()) < LARGE_BYTES)) {
+            boolean passed = process.passedDevice().isPresent();
+            if (QemuProcesses.dying(id.getPid()) || (!passed && residentBytes(id.getPid()) < LARGE_BYTES)) {
                 return Optional.empty();
             }
             Freezer.freeze(id.getPid(), id.getStartTicks());
@@ -67,7 +67,7 @@ if (QemuProcesses.dying(id.getPid()) || (!passed && residentBytes(id.getPid()) <
             }
             process.resetConnections();
             process.stopDma();
-List<Path> devices = process.blockDevices();
+            List<Path> devices = process.blockDevices();
             // Somebody else's kill may have taken its descriptors away while they were listed.
             return QemuProcesses.dying(id.getPid()) ? Optional.empty() : Optional.of(devices);
         } catch (IOException noProof) {

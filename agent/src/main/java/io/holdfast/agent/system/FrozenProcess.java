@@ -1,22 +1,23 @@
 package io.holdfast.agent.system;
 
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.Arena;
-import java.util.Optional;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.LinkOption;
+
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds out whether a process that the {@link Freezer} holds has a write under way (docs/decisions/parking.md). It
@@ -34,10 +35,10 @@ public record FrozenProcess(int pid, long startTicks) {
     private static final int THREADS_FIELD = 17;
     private static final int WRITES_FIELD = 1;
 
-/** The command register, in the region of a VFIO device that is its configuration space. */
-private static final long PCI_COMMAND = (7L << 40) + 4;
+    /** The command register, in the region of a VFIO device that is its configuration space. */
+    private static final long PCI_COMMAND = (7L << 40) + 4;
 
-private static final int BUS_MASTER = 4;
+    private static final int BUS_MASTER = 4;
 
     /**
      * Whether every thread has left its last system call. The freezer wakes each thread that can be interrupted, so one
@@ -108,40 +109,46 @@ private static final int BUS_MASTER = 4;
      */
     public List<Path> devices() throws IOException {
         if (passedDevice().orElse(null) instanceof String device) {
-throw new IOException("its device " + device + " works on while it is frozen");
-}
-return blockDevices();
-}
+            throw new IOException("its device " + device + " works on while it is frozen");
+        }
+        return blockDevices();
+    }
 
-/** One of the PCI or USB devices that it drives. */
-Optional<String> passedDevice() throws IOException {
-return descriptors().values().stream().filter(open -> open.startsWith("/dev/vfio/") || open.startsWith("/dev/bus/usb/")).findAny();
-}
+    /** One of the PCI or USB devices that it drives. */
+    Optional<String> passedDevice() throws IOException {
+        return descriptors().values().stream()
+                .filter(open -> open.startsWith("/dev/vfio/") || open.startsWith("/dev/bus/usb/"))
+                .findAny();
+    }
 
-/** Takes the bus from its PCI devices, as the kernel does when the process has ended. The guest can't go on after it. */
-void stopDma() throws IOException {
-for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
-if (open.getValue().equals("anon_inode:[vfio-device]") || open.getValue().startsWith("/dev/vfio/devices/")) {
-int device = borrow(open.getKey());
-try (Arena arena = Arena.ofConfined()) {
-MemorySegment command = arena.allocate(JAVA_SHORT);
-long moved = LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
-command.set(JAVA_SHORT, 0, (short) (command.get(JAVA_SHORT, 0) & ~BUS_MASTER));
-moved += LibC.pwrite(device, command, Short.BYTES, PCI_COMMAND);
-moved += LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
-if (moved != 3L * Short.BYTES || (command.get(JAVA_SHORT, 0) & BUS_MASTER) != 0) {
-throw new IOException("a PCI device stays a bus master");
-}
-} finally {
-LibC.close(device);
-}
-}
-}
-}
+    /**
+     * Takes the bus from its PCI devices, as the kernel does when the process has ended. The guest can't go on after
+     * it.
+     */
+    void stopDma() throws IOException {
+        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+            if (open.getValue().equals("anon_inode:[vfio-device]")
+                    || open.getValue().startsWith("/dev/vfio/devices/")) {
+                int device = borrow(open.getKey());
+                try (Arena arena = Arena.ofConfined()) {
+                    MemorySegment command = arena.allocate(JAVA_SHORT);
+                    long moved = LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+                    command.set(JAVA_SHORT, 0, (short) (command.get(JAVA_SHORT, 0) & ~BUS_MASTER));
+                    moved += LibC.pwrite(device, command, Short.BYTES, PCI_COMMAND);
+                    moved += LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+                    if (moved != 3L * Short.BYTES || (command.get(JAVA_SHORT, 0) & BUS_MASTER) != 0) {
+                        throw new IOException("a PCI device stays a bus master");
+                    }
+                } finally {
+                    LibC.close(device);
+                }
+            }
+        }
+    }
 
-List<Path> blockDevices() throws IOException {
-List<Path> devices = new ArrayList<>();
-for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+    List<Path> blockDevices() throws IOException {
+        List<Path> devices = new ArrayList<>();
+        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
             // Nothing else is looked at: a file on a server that is away would hang this thread.
             if (open.getValue().startsWith("/dev/")) {
                 Map<String, Object> node = Files.readAttributes(proc("fd/" + open.getKey()), "unix:mode,rdev");
@@ -174,30 +181,30 @@ for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
     }
 
     /** The paths that it has open for writing, by descriptor. It asks no server. */
-public Map<Integer, String> writtenFiles() throws IOException {
-Map<Integer, String> files = new HashMap<>();
-for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
-// The link's own permissions are the descriptor's mode.
-if (open.getValue().startsWith("/")
-&& Files.getPosixFilePermissions(proc("fd/" + open.getKey()), LinkOption.NOFOLLOW_LINKS)
-.contains(PosixFilePermission.OWNER_WRITE)) {
-files.put(open.getKey(), open.getValue());
-}
-}
-return files;
-}
+    public Map<Integer, String> writtenFiles() throws IOException {
+        Map<Integer, String> files = new HashMap<>();
+        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
+            // The link's own permissions are the descriptor's mode.
+            if (open.getValue().startsWith("/")
+                    && Files.getPosixFilePermissions(proc("fd/" + open.getKey()), LinkOption.NOFOLLOW_LINKS)
+                            .contains(PosixFilePermission.OWNER_WRITE)) {
+                files.put(open.getKey(), open.getValue());
+            }
+        }
+        return files;
+    }
 
-/** Gives a copy of one of its descriptors, which the caller closes. */
-public int borrow(int descriptor) throws IOException {
-int process = QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));
-try {
-return QemuProcesses.borrow(process, descriptor);
-} finally {
-LibC.close(process);
-}
-}
+    /** Gives a copy of one of its descriptors, which the caller closes. */
+    public int borrow(int descriptor) throws IOException {
+        int process = QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));
+        try {
+            return QemuProcesses.borrow(process, descriptor);
+        } finally {
+            LibC.close(process);
+        }
+    }
 
-private Map<Integer, String> descriptors() throws IOException {
+    private Map<Integer, String> descriptors() throws IOException {
         Map<Integer, String> targets = new HashMap<>();
         for (Path entry : list(proc("fd"))) {
             targets.put(

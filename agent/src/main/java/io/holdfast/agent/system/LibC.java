@@ -31,8 +31,8 @@ public final class LibC {
     public static final int O_DSYNC = 0x1000;
     public static final int O_CLOEXEC = 0x80000;
     public static final int O_PATH = 0x200000;
-public static final int ENOENT = 2;
-public static final int ESRCH = 3;
+    public static final int ENOENT = 2;
+    public static final int ESRCH = 3;
     public static final int EINTR = 4;
     public static final int ENXIO = 6;
     public static final int EAGAIN = 11;
@@ -41,14 +41,14 @@ public static final int ESRCH = 3;
     public static final int ENOSPC = 28;
     public static final int EDQUOT = 122;
 
-/** The kernel's own, which the C library has no text for. A cancelled NFS request fails with it. */
-public static final int ERESTARTSYS = 512;
+    /** The kernel's own, which the C library has no text for. A cancelled NFS request fails with it. */
+    public static final int ERESTARTSYS = 512;
 
     private static final int CLOCK_BOOTTIME = 7;
     private static final int MNT_FORCE = 1;
-private static final long UTIME_NOW = (1L << 30) - 1;
-private static final long UTIME_OMIT = (1L << 30) - 2;
-private static final int SOL_SOCKET = 1;
+    private static final long UTIME_NOW = (1L << 30) - 1;
+    private static final long UTIME_OMIT = (1L << 30) - 2;
+    private static final int SOL_SOCKET = 1;
     private static final int SO_LINGER = 13;
     private static final short POLLIN = 1;
     private static final short POLLOUT = 4;
@@ -62,7 +62,8 @@ private static final int SOL_SOCKET = 1;
         private final int errno;
 
         NativeException(String what, int errno) {
-            super(what + ": " + (errno == ERESTARTSYS ? "cancelled, because the server does not answer" : errorText(errno)));
+            super(what + ": "
+                    + (errno == ERESTARTSYS ? "cancelled, because the server does not answer" : errorText(errno)));
             this.errno = errno;
         }
 
@@ -252,21 +253,27 @@ private static final int SOL_SOCKET = 1;
     }
 
     /** Sets the time of the last access to now, and leaves that of the last write. */
-public static void touch(int descriptor) throws NativeException {
-try (Arena arena = Arena.ofConfined()) {
-MemorySegment times = arena.allocateFrom(JAVA_LONG, 0, UTIME_NOW, 0, UTIME_OMIT);
-syscall("futimens", SystemCall.UTIMENSAT, descriptor, 0, times.address(), 0);
-}
-}
+    public static void touch(int descriptor) throws NativeException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment times = arena.allocateFrom(JAVA_LONG, 0, UTIME_NOW, 0, UTIME_OMIT);
+            syscall("futimens", SystemCall.UTIMENSAT, descriptor, 0, times.address(), 0);
+        }
+    }
 
-/** Cancels the requests of a network file system, and unmounts it unless it is busy. */
-public static void unmountByForce(String point) throws NativeException {
-try (Arena arena = Arena.ofConfined()) {
-syscall("umount " + point, SystemCall.UMOUNT2, arena.allocateFrom(point).address(), MNT_FORCE, 0, 0);
-}
-}
+    /** Cancels the requests of a network file system, and unmounts it unless it is busy. */
+    public static void unmountByForce(String point) throws NativeException {
+        try (Arena arena = Arena.ofConfined()) {
+            syscall(
+                    "umount " + point,
+                    SystemCall.UMOUNT2,
+                    arena.allocateFrom(point).address(),
+                    MNT_FORCE,
+                    0,
+                    0);
+        }
+    }
 
-/** An ioctl with one int in and out; gives the int that the driver left there. */
+    /** An ioctl with one int in and out; gives the int that the driver left there. */
     public static int ioctlInt(int descriptor, long request, int value) throws NativeException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment state = arena.allocate(CAPTURE);

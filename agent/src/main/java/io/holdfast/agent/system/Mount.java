@@ -23,16 +23,16 @@ public record Mount(String point, String type, List<String> options) {
     }
 
     /** What is mounted right there. It touches no storage. */
-public static Optional<Mount> at(String mountinfo, Path point) throws IOException {
-Path folder = point.getParent();
-if (folder == null || !Files.isDirectory(folder)) {
-return Optional.empty();
-}
-String real = folder.toRealPath().resolve(point.getFileName()).toString();
-return in(mountinfo, real).filter(mount -> mount.point().equals(real));
-}
+    public static Optional<Mount> at(String mountinfo, Path point) throws IOException {
+        Path folder = point.getParent();
+        if (folder == null || !Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        String real = folder.toRealPath().resolve(point.getFileName()).toString();
+        return in(mountinfo, real).filter(mount -> mount.point().equals(real));
+    }
 
-/** A table of mounts in /proc/self. The kernel asks no server for it. */
+    /** A table of mounts in /proc/self. The kernel asks no server for it. */
     public static String table(String name) throws IOException {
         // Not readString: the name of any other mount may be no UTF-8.
         return new String(Files.readAllBytes(Path.of("/proc/self", name)), StandardCharsets.UTF_8);

@@ -1,9 +1,5 @@
 package io.holdfast.agent.system;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -12,6 +8,10 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Sockets that Java has no class for: see rtnetlink(7) and packet(7). */
 public final class RawSocket implements AutoCloseable {
@@ -26,7 +26,7 @@ public final class RawSocket implements AutoCloseable {
     private static final short ALL_PROTOCOLS = 0x0300;
     private static final int ENOBUFS = 105;
     private static final int LONGEST = 256;
-private static final int NETLINK_SOCK_DIAG = 4;
+    private static final int NETLINK_SOCK_DIAG = 4;
     private static final short NLMSG_ERROR = 2;
     private static final short NLMSG_DONE = 3;
     private static final short NLM_F_REQUEST = 1;
@@ -37,16 +37,15 @@ private static final int NETLINK_SOCK_DIAG = 4;
     /** The kernel fills no more into one answer. */
     private static final int ANSWER_BYTES = 32 * 1024;
 
-
     private final int descriptor;
 
     private RawSocket(int family) throws IOException {
-this(family, 0);
-}
+        this(family, 0);
+    }
 
-private RawSocket(int family, int protocol) throws IOException {
-        descriptor = (int)
-                LibC.syscall("socket", SystemCall.SOCKET, family, SOCK_RAW | LibC.O_NONBLOCK | LibC.O_CLOEXEC, protocol, 0);
+    private RawSocket(int family, int protocol) throws IOException {
+        descriptor = (int) LibC.syscall(
+                "socket", SystemCall.SOCKET, family, SOCK_RAW | LibC.O_NONBLOCK | LibC.O_CLOEXEC, protocol, 0);
     }
 
     /** For questions and orders to the kernel's routing. */
@@ -55,11 +54,11 @@ private RawSocket(int family, int protocol) throws IOException {
     }
 
     /** For questions and orders about other sockets: see sock_diag(7). */
-public static RawSocket ofSockets() throws IOException {
-return new RawSocket(AF_NETLINK, NETLINK_SOCK_DIAG);
-}
+    public static RawSocket ofSockets() throws IOException {
+        return new RawSocket(AF_NETLINK, NETLINK_SOCK_DIAG);
+    }
 
-/** Receives a message whenever a link of this host comes, goes or changes. */
+    /** Receives a message whenever a link of this host comes, goes or changes. */
     public static RawSocket ofLinkEvents() throws IOException {
         RawSocket socket = new RawSocket(AF_NETLINK);
         try (Arena arena = Arena.ofConfined()) {
@@ -125,7 +124,10 @@ return new RawSocket(AF_NETLINK, NETLINK_SOCK_DIAG);
         }
     }
 
-        /** Gives the entries in the answer to a netlink request. The kernel makes each part of it within this thread's own calls. */
+    /**
+     * Gives the entries in the answer to a netlink request. The kernel makes each part of it within this thread's own
+     * calls.
+     */
     public List<ByteBuffer> ask(short type, short flags, ByteBuffer body) throws IOException {
         int length = HEADER_BYTES + body.remaining();
         send(ByteBuffer.allocate(length)
@@ -157,7 +159,7 @@ return new RawSocket(AF_NETLINK, NETLINK_SOCK_DIAG);
         }
     }
 
-@Override
+    @Override
     public void close() {
         LibC.close(descriptor);
     }

@@ -27,9 +27,9 @@ enum SystemCall {
     SOCKET(41, 198),
     SOCKETPAIR(53, 199),
     UMOUNT2(166, 39),
-UNSHARE(272, 97),
+    UNSHARE(272, 97),
     USERFAULTFD(323, 282),
-UTIMENSAT(280, 88);
+    UTIMENSAT(280, 88);
 
     private final int x86;
     private final int arm;

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,8 @@ public final class WaitingPackets {
     public static void drop() throws IOException {
         try (RawSocket kernel = RawSocket.ofRouting()) {
             for (int listing = 0; listing < LISTINGS; listing++) {
-                for (ByteBuffer entry : kernel.ask(RTM_GETNEIGH, RawSocket.NLM_F_DUMP, ByteBuffer.allocate(ENTRY_BYTES))) {
+                for (ByteBuffer entry :
+                        kernel.ask(RTM_GETNEIGH, RawSocket.NLM_F_DUMP, ByteBuffer.allocate(ENTRY_BYTES))) {
                     if ((entry.getShort(STATE_AT) & NUD_INCOMPLETE) != 0) {
                         delete(kernel, entry);
                     }

@@ -142,12 +142,15 @@ public final class RunEnds {
             if (localRun.phase() != LocalRun.Phase.STARTING
                     && harmless.contains(id(localRun))
                     && endedEarly.add(id(localRun))) {
-// The next run could not get the devices yet. The keeper feeds the watchdog meanwhile.
-if (localRun.devices().isEmpty()) {
-gone(localRun);
-} else {
-LOG.info("VM {} run {} writes no more, and its devices are stopped", localRun.vmId(), localRun.run());
-}
+                // The next run could not get the devices yet. The keeper feeds the watchdog meanwhile.
+                if (localRun.devices().isEmpty()) {
+                    gone(localRun);
+                } else {
+                    LOG.info(
+                            "VM {} run {} writes no more, and its devices are stopped",
+                            localRun.vmId(),
+                            localRun.run());
+                }
             }
         }
     }
@@ -213,7 +216,7 @@ LOG.info("VM {} run {} writes no more, and its devices are stopped", localRun.vm
     private void awaitQueuedWrites(LocalRun localRun) throws InterruptedException {
         List<Integer> ports = Drivers.ports(welcomes.last(), localRun.datastores());
         await(localRun, () -> keeper.board().keeper().getCancelledNfsCount() > 0 ? "cancelled NFS writes" : null);
-await(localRun, () -> queuedWrites(ports));
+        await(localRun, () -> queuedWrites(ports));
         await(localRun, () -> unsentPackets(id(localRun)));
     }
 

@@ -116,7 +116,7 @@ record PeerExchange(Sites sites, PeerLine line, PlanRuns runs, Predicate<String>
     private void giveUpRecovered(Plan plan) {
         SitePlan rest = plan.stored();
         for (Plan.Entry entry : plan.entries()) {
-            if (sites.sights().word(plan, entry.lineage()).getDefinition().isEmpty()) {
+            if (!sites.sights().word(plan, entry.lineage()).getDefinition().equals(Twins.RECOVERED)) {
                 continue;
             }
             if (entry.vm() instanceof Vm vm) {

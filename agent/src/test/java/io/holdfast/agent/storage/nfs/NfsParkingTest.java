@@ -1,112 +1,123 @@
 package io.holdfast.agent.storage.nfs;
 
-import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.util.Map;
-import java.util.List;
-import java.nio.channels.SocketChannel;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.api.io.TempDir;
-import io.holdfast.protocol.agent.Datastore;
-import java.nio.file.Files;
-import java.net.InetSocketAddress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.holdfast.protocol.agent.Datastore;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NfsParkingTest {
-@TempDir
-Path folder;
+    @TempDir
+    Path folder;
 
-private Datastore export() {
-Datastore.Builder store = Datastore.newBuilder();
-store.getSharedPathBuilder().setPath(folder + "/store").getNfsBuilder().setServer("nas");
-return store.build();
-}
+    private Datastore export() {
+        Datastore.Builder store = Datastore.newBuilder();
+        store.getSharedPathBuilder().setPath(folder + "/store").getNfsBuilder().setServer("nas");
+        return store.build();
+    }
 
-private String mounted(String options) {
-return "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n2 1 0:9 / /mnt/other rw - nfs other:/ rw,vers=3\n"
-+ "3 1 0:10 / " + folder + "/store rw - nfs nas:/vms rw,hard," + options + "\n";
-}
+    private String mounted(String options) {
+        return "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n2 1 0:9 / /mnt/other rw - nfs other:/ rw,vers=3\n" + "3 1 0:10 / "
+                + folder + "/store rw - nfs nas:/vms rw,hard," + options + "\n";
+    }
 
-/** The version lies across two chunks of the reader. */
-private Path qemu(String version) throws IOException {
-return Files.writeString(folder.resolve(version), "x".repeat(65536 - 28) + "QEMU emulator version " + version + " (Debian)");
-}
+    /** The version lies across two chunks of the reader. */
+    private Path qemu(String version) throws IOException {
+        return Files.writeString(
+                folder.resolve(version), "x".repeat(65536 - 28) + "QEMU emulator version " + version + " (Debian)");
+    }
 
-private boolean parks(String version, boolean keeperCancels, List<Integer> running, Datastore... stores) throws IOException {
-return new NfsParking(qemu(version), Runnable::run, false).possible(List.of(stores), running, keeperCancels, 1);
-}
+    private boolean parks(String version, boolean keeperCancels, List<Integer> running, Datastore... stores)
+            throws IOException {
+        return new NfsParking(qemu(version), Runnable::run, false).possible(List.of(stores), running, keeperCancels, 1);
+    }
 
-@Test
-void onlyAQemuThatRepeatsShortReadsIsParked() throws IOException {
-for (String old : List.of("7.2.22", "10.0.8", "10.1.0", "unknown")) {
-assertThat(parks(old, true, List.of(), export())).as(old).isFalse();
-}
-for (String corrected : List.of("10.0.10", "10.0.13", "11.1.0", "12.0.0")) {
-assertThat(parks(corrected, true, List.of(0), export())).as(corrected).isTrue();
-}
-}
+    @Test
+    void onlyAQemuThatRepeatsShortReadsIsParked() throws IOException {
+        for (String old : List.of("7.2.22", "10.0.8", "10.1.0", "unknown")) {
+            assertThat(parks(old, true, List.of(), export())).as(old).isFalse();
+        }
+        for (String corrected : List.of("10.0.10", "10.0.13", "11.1.0", "12.0.0")) {
+            assertThat(parks(corrected, true, List.of(0), export()))
+                    .as(corrected)
+                    .isTrue();
+        }
+    }
 
-@Test
-void aGuestFromBeforeTheUpdateOfQemuKeepsTheGrace() throws IOException {
-Path program = Files.copy(Path.of("/bin/sleep"), folder.resolve("qemu-system-old"));
-Process old = new ProcessBuilder(program.toString(), "600").start();
-try {
-Files.delete(program);
-assertThat(parks("10.0.13", true, List.of((int) old.pid()), export())).isFalse();
-} finally {
-old.destroyForcibly();
-}
-}
+    @Test
+    void aGuestFromBeforeTheUpdateOfQemuKeepsTheGrace() throws IOException {
+        Path program = Files.copy(Path.of("/bin/sleep"), folder.resolve("qemu-system-old"));
+        Process old = new ProcessBuilder(program.toString(), "600").start();
+        try {
+            Files.delete(program);
+            assertThat(parks("10.0.13", true, List.of((int) old.pid()), export()))
+                    .isFalse();
+        } finally {
+            old.destroyForcibly();
+        }
+    }
 
-@Test
-void soDoAnOlderKeeperAndAMountOfTheOperator() throws IOException {
-Datastore.Builder other = Datastore.newBuilder();
-other.getSharedPathBuilder().setPath("/mnt/other");
-assertThat(parks("10.0.13", false, List.of(), export())).isFalse();
-assertThat(parks("10.0.13", true, List.of(), export(), other.build())).isFalse();
-}
+    @Test
+    void soDoAnOlderKeeperAndAMountOfTheOperator() throws IOException {
+        Datastore.Builder other = Datastore.newBuilder();
+        other.getSharedPathBuilder().setPath("/mnt/other");
+        assertThat(parks("10.0.13", false, List.of(), export())).isFalse();
+        assertThat(parks("10.0.13", true, List.of(), export(), other.build())).isFalse();
+    }
 
-@Test
-void aNewAgentKeepsTheAnswerUntilItHasLooked() throws IOException {
-assertThat(new NfsParking(qemu("10.0.13"), _ -> {}, true).possible(List.of(export()), List.of(), true, 1)).isTrue();
-}
+    @Test
+    void aNewAgentKeepsTheAnswerUntilItHasLooked() throws IOException {
+        assertThat(new NfsParking(qemu("10.0.13"), _ -> {}, true).possible(List.of(export()), List.of(), true, 1))
+                .isTrue();
+    }
 
-@Test
-void theServerIsTheOneThatTheKernelDials() throws IOException {
-assertThat(Export.of(List.of(export()), mounted("vers=3,proto=tcp6,port=2050,mountport=9,addr=2001:db8::3")))
-.containsExactly(new Export(folder + "/store", new InetSocketAddress("2001:db8::3", 2050)));
-assertThatThrownBy(() -> Export.of(List.of(export()), mounted("vers=4.2,proto=tcp,addr=192.0.2.3"))).hasMessageContaining("NFS 3");
-}
+    @Test
+    void theServerIsTheOneThatTheKernelDials() throws IOException {
+        assertThat(Export.of(List.of(export()), mounted("vers=3,proto=tcp6,port=2050,mountport=9,addr=2001:db8::3")))
+                .containsExactly(new Export(folder + "/store", new InetSocketAddress("2001:db8::3", 2050)));
+        assertThatThrownBy(() -> Export.of(List.of(export()), mounted("vers=4.2,proto=tcp,addr=192.0.2.3")))
+                .hasMessageContaining("NFS 3");
+    }
 
-@Test
-void aDiskThatLeadsToAnotherServerHasNoProof() throws IOException {
-String table = mounted("vers=3,proto=tcp,addr=192.0.2.3");
-List<Datastore> stores = List.of(export());
-assertThat(FileWrites.files(Map.of(4, "/dev/kvm", 5, folder + "/store/a", 6, "/var/scratch"), stores, table)).containsExactly(5);
-assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/mnt/other/a"), stores, table)).hasMessageContaining("outside its datastores");
-assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/a"), stores, "")).hasMessageContaining("unmounted");
-}
+    @Test
+    void aDiskThatLeadsToAnotherServerHasNoProof() throws IOException {
+        String table = mounted("vers=3,proto=tcp,addr=192.0.2.3");
+        List<Datastore> stores = List.of(export());
+        assertThat(FileWrites.files(Map.of(4, "/dev/kvm", 5, folder + "/store/a", 6, "/var/scratch"), stores, table))
+                .containsExactly(5);
+        assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/mnt/other/a"), stores, table))
+                .hasMessageContaining("outside its datastores");
+        assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/a"), stores, "")).hasMessageContaining("unmounted");
+    }
 
-@Test
-void onlyAConnectionThatHoldsDataIsReset() throws IOException {
-assumeTrue(Export.cancellable(), "it needs root, and a kernel with CONFIG_INET_DIAG_DESTROY");
-try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.INET);
-SocketChannel client = SocketChannel.open(StandardProtocolFamily.INET)) {
-InetSocketAddress address = (InetSocketAddress) server.bind(new InetSocketAddress("127.0.0.1", 0)).getLocalAddress();
-client.connect(address);
-assertThat(KernelConnections.reset(address)).isFalse();
-client.configureBlocking(false);
-ByteBuffer data = ByteBuffer.allocate(1 << 20);
-while (client.write(data) > 0) {
-data.clear();
-}
-assertThat(KernelConnections.reset(address)).isTrue();
-assertThatThrownBy(() -> client.write(data)).isInstanceOf(IOException.class);
-}
-}
+    @Test
+    void onlyAConnectionThatHoldsDataIsReset() throws IOException {
+        assumeTrue(Export.cancellable(), "it needs root, and a kernel with CONFIG_INET_DIAG_DESTROY");
+        try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.INET);
+                SocketChannel client = SocketChannel.open(StandardProtocolFamily.INET)) {
+            InetSocketAddress address = (InetSocketAddress)
+                    server.bind(new InetSocketAddress("127.0.0.1", 0)).getLocalAddress();
+            client.connect(address);
+            assertThat(KernelConnections.reset(address)).isFalse();
+            client.configureBlocking(false);
+            ByteBuffer data = ByteBuffer.allocate(1 << 20);
+            while (client.write(data) > 0) {
+                data.clear();
+            }
+            assertThat(KernelConnections.reset(address)).isTrue();
+            assertThatThrownBy(() -> client.write(data)).isInstanceOf(IOException.class);
+        }
+    }
 }

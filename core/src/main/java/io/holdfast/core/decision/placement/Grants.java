@@ -42,9 +42,9 @@ public final class Grants {
     private static final long STUCK_MILLIS = 10_000;
 
     /**
-     * A lost lease ends the guests that can't be parked: those whose writes the kernel keeps, with a shared disk or with a
-     * device. So a grant for their lease holds so much longer. Later versions must count with at least this time for
-     * {@link HostFacts#graced} and {@link HostFacts#gracedOn}.
+     * A lost lease ends the guests that can't be parked: those whose writes the kernel keeps, with a shared disk or
+     * with a device. So a grant for their lease holds so much longer. Later versions must count with at least this time
+     * for {@link HostFacts#graced} and {@link HostFacts#gracedOn}.
      */
     public static final int GRACE_MILLIS = 30_000;
 
@@ -59,9 +59,9 @@ public final class Grants {
         if (facts.granted()
                 || (report.leases().stream().anyMatch(lease -> lease.legs().two()) && noOlderAgent(turn))) {
             boolean grace = gracesSharedPaths(turn, facts, report);
-if (!facts.granted() || grace != facts.graced()) {
-facts = facts.withGrants(grace);
-turn.put(facts);
+            if (!facts.granted() || grace != facts.graced()) {
+                facts = facts.withGrants(grace);
+                turn.put(facts);
             }
         }
         Map<DatastoreId, Integer> graces = new TreeMap<>();
@@ -89,19 +89,21 @@ turn.put(facts);
     }
 
     /** It ends when the host parks its guests there, and every grant that had it has expired. */
-private static boolean gracesSharedPaths(StepDraft turn, HostFacts facts, Report report) {
-HostId host = facts.host();
-if (report.leases().stream().anyMatch(lease -> lease.held() && lease.legs().unboundedWrites())) {
-turn.leases = turn.leases.withGrace(host.value(), turn.nanos());
-return true;
-}
-return facts.graced()
-&& (!report.leases().stream().allMatch(LeaseStatus::renews)
-|| turn.now.millisSince(turn.leases.gracedNanos(host.value()))
-<= graceMillis(turn, host) + LeaseInForce.of(turn, host).expiryMillis());
-}
+    private static boolean gracesSharedPaths(StepDraft turn, HostFacts facts, Report report) {
+        HostId host = facts.host();
+        if (report.leases().stream()
+                .anyMatch(lease -> lease.held() && lease.legs().unboundedWrites())) {
+            turn.leases = turn.leases.withGrace(host.value(), turn.nanos());
+            return true;
+        }
+        return facts.graced()
+                && (!report.leases().stream().allMatch(LeaseStatus::renews)
+                        || turn.now.millisSince(turn.leases.gracedNanos(host.value()))
+                                <= graceMillis(turn, host)
+                                        + LeaseInForce.of(turn, host).expiryMillis());
+    }
 
-/** On this host, the loss of any of its leases ends this VM's guest. */
+    /** On this host, the loss of any of its leases ends this VM's guest. */
     public static boolean neverParked(StepDraft turn, HostId host, Vm vm) {
         return vm.sharesDisks()
                 || vm.hasPassthrough()

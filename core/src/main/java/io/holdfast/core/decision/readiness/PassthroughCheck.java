@@ -1,8 +1,8 @@
 package io.holdfast.core.decision.readiness;
 
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
@@ -28,8 +28,10 @@ final class PassthroughCheck {
         long endMillis = turn.vms().values().stream()
                 .filter(vm -> vm.hasPassthrough() && !vm.hardware().tuning().hugePages())
                 // Elsewhere the host proves before the kill that the guest writes no more.
-.filter(vm -> vm.writableDatastores().stream().anyMatch(id -> turn.datastores().get(id) instanceof Datastore store && store.location() instanceof Datastore.Location.SharedPath))
-.mapToLong(vm -> BUS_RESET_MILLIS + (vm.memoryBytes() >> 30) * FREEING_MILLIS_PER_GIBIBYTE)
+                .filter(vm -> vm.writableDatastores().stream()
+                        .anyMatch(id -> turn.datastores().get(id) instanceof Datastore store
+                                && store.location() instanceof Datastore.Location.SharedPath))
+                .mapToLong(vm -> BUS_RESET_MILLIS + (vm.memoryBytes() >> 30) * FREEING_MILLIS_PER_GIBIBYTE)
                 .max()
                 .orElse(0);
         if (endMillis > turn.settings().lease().watchdogMillis()) {

@@ -100,13 +100,14 @@ public final class Patience {
 
     /** For a plane that has been away since this instant, on a host that still reports. 0: it never worked. */
     public static boolean over(StepDraft turn, long sinceNanos, long waitMillis) {
-return over(turn, sinceNanos, waitMillis, 0);
-}
+        return over(turn, sinceNanos, waitMillis, 0);
+    }
 
-/** The same for a plane that may notice the end of a common outage so much later than the others. */
-static boolean over(StepDraft turn, long sinceNanos, long waitMillis, long lateMillis) {
-return turn.nanos() - sinceNanos >= MILLI * waitMillis && settled(turn, comebacks(turn, sinceNanos, sinceNanos), lateMillis);
-}
+    /** The same for a plane that may notice the end of a common outage so much later than the others. */
+    static boolean over(StepDraft turn, long sinceNanos, long waitMillis, long lateMillis) {
+        return turn.nanos() - sinceNanos >= MILLI * waitMillis
+                && settled(turn, comebacks(turn, sinceNanos, sinceNanos), lateMillis);
+    }
 
     /** For a guest of this host that has lost its lease. */
     public boolean over(Vm vm) {
@@ -219,7 +220,8 @@ return turn.nanos() - sinceNanos >= MILLI * waitMillis && settled(turn, comeback
                 turn,
                 siteIsSilent() || (mayServeCeph() && alone())
                         ? backs.filter(back -> !pausedWithIt(back) || turn.nanos() - back.backNanos() < LINK_NANOS)
-                        : backs, 0);
+                        : backs,
+                0);
     }
 
     /** A lease that was lost meanwhile no longer tells when its pause began. */

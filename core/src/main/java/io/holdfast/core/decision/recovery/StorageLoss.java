@@ -33,9 +33,9 @@ public final class StorageLoss {
     private static final int SLOTS_PER_CEPH_OBJECT = 16;
 
     /** After a long silence, Linux dials an NFS server only this often. */
-private static final long NFS_REDIAL_MILLIS = 60_000;
+    private static final long NFS_REDIAL_MILLIS = 60_000;
 
-private StorageLoss() {}
+    private StorageLoss() {}
 
     /** Looks at the leases in a report. */
     public static void reported(StepDraft turn, HostId host, Report report) {
@@ -68,7 +68,8 @@ private StorageLoss() {}
                 && Patience.over(
                         turn,
                         since,
-                        (mayHangAlone(turn, lease) ? 2L : 1L) * turn.settings().storageWaitMillis(), lease.nfs() == null ? 0 : NFS_REDIAL_MILLIS);
+                        (mayHangAlone(turn, lease) ? 2L : 1L) * turn.settings().storageWaitMillis(),
+                        lease.nfs() == null ? 0 : NFS_REDIAL_MILLIS);
         List<Vm> guests = new ArrayList<>();
         for (VmId id : turn.liveOn(host)) {
             Placement whole = turn.placement(id);

@@ -1,7 +1,5 @@
 package io.holdfast.core.decision.request;
 
-import java.util.List;
-import io.holdfast.core.inventory.DatastoreId;
 import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.LeaseView;
@@ -13,6 +11,7 @@ import io.holdfast.core.decision.recovery.ForgottenRuns;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
@@ -21,6 +20,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,20 +68,26 @@ final class UnknownRuns {
 
     /** For a VM that has run before: why {@link #of} could not tell yet. */
     static @Nullable Rejected unseen(StepDraft turn, Vm vm) {
-        boolean hidden = turn.hosts().keySet().stream().anyMatch(host -> !toldItsRuns(turn.health(host)) && !slotShowsRuns(turn, host, vm));
-return hidden || !ForgottenRuns.wouldShow(turn, vm)
+        boolean hidden = turn.hosts().keySet().stream()
+                .anyMatch(host -> !toldItsRuns(turn.health(host)) && !slotShowsRuns(turn, host, vm));
+        return hidden || !ForgottenRuns.wouldShow(turn, vm)
                 ? reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_IMPORT_UNSEEN, vm.name())
                 : null;
     }
 
     /** What a slot showed earlier is not remembered, so it must be in sight now. */
-private static boolean slotShowsRuns(StepDraft turn, HostId host, Vm vm) {
-List<DatastoreId> common = vm.writableDatastores().stream().filter(turn.host(host).datastores()::contains).toList();
-return (common.isEmpty() || !turn.facts().containsKey(host) || common.stream().anyMatch(each -> LeaseView.inSight(turn, host, each)))
-&& (LeaseView.of(turn, host).newest().isEmpty() || !LeaseView.withRuns(turn, host).newest().isEmpty());
-}
+    private static boolean slotShowsRuns(StepDraft turn, HostId host, Vm vm) {
+        List<DatastoreId> common = vm.writableDatastores().stream()
+                .filter(turn.host(host).datastores()::contains)
+                .toList();
+        return (common.isEmpty()
+                        || !turn.facts().containsKey(host)
+                        || common.stream().anyMatch(each -> LeaseView.inSight(turn, host, each)))
+                && (LeaseView.of(turn, host).newest().isEmpty()
+                        || !LeaseView.withRuns(turn, host).newest().isEmpty());
+    }
 
-/**
+    /**
      * The id of an unknown VM that runs; null: there is none.
      *
      * @param onStrangers the VMs that strangers list
