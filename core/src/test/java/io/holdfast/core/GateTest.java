@@ -140,13 +140,14 @@ class GateTest {
     }
 
     @Test
-    void oneFreePlaceCostsOneHostItsPower() {
+    void oneFreePlaceIsPromisedToOneGuestWhileTheBrakeHolds() {
         world = full(6, 29, World.ISCSI);
         world.hosts.values().forEach(host -> host.watchdogArmed = false);
         world.run(1000);
-        world.bmcMillis = 2000;
-        pause(world, 90_000, hosts(world, 1, 5));
-        assertThat(world.sent(Command.PowerOff.class)).hasSize(1);
+        cut(true, hosts(world, 1, 5));
+// A proof that is overdue holds no place any more.
+world.run(20_000);
+assertThat(world.state.recoveries().values().stream().filter(each -> each.preferredHost() != null).count()).isOne();
     }
 
     @Test

@@ -149,7 +149,7 @@ class ScriptedSabotageTest {
                         cut("Gate", "priority", null)),
                 broken(
                         "room is promised twice",
-                        "GateTest.oneFreePlaceCostsOneHostItsPower",
+                        "GateTest.oneFreePlaceIsPromisedToOneGuestWhileTheBrakeHolds",
                         cut("RestartPlanning.elsewhere", "preferredHost", null)),
                 broken(
                         "room is promised again during a lock-out",
