@@ -228,7 +228,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
       machines     vm, template, folder, snapshot, volume, image, import, wave, rule, policy, search
       cluster      cluster, host, qualify, datastore, switch, port-group, device
       backups      repository, vm-backup, vm-backup-policy, site-backup
-      second site  peer-site, recovery-plan
+      second site  peer-site, replica, recovery-plan
       management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, encryption, notify, support
       people       login, logout, account, token, directory, openid, audit
       the manual   help TOPIC

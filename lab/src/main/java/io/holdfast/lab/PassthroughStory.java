@@ -241,7 +241,7 @@ final class PassthroughStory {
         require(!first.boot().isEmpty(), "the watchdog has reset " + first.name());
         require(first.qemus().equals(plain.pid()), "the parked QEMU is not the only one: " + first.qemus());
         require(
-                first.run("cat /run/agent.log").contains("its devices are stopped"),
+                first.run("cat /run/agent.log").contains("devices were stopped before the kill"),
                 "the watchdog had to wait for the end of " + VM);
         figures.put("killedWhileNeighbourParked", true);
         return first.name() + " is cut off; it has killed the guest, and parked its neighbour";

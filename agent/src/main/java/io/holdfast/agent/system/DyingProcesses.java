@@ -1,5 +1,7 @@
 package io.holdfast.agent.system;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +18,8 @@ import java.util.concurrent.locks.LockSupport;
  * nobody what it has open.
  */
 public final class DyingProcesses {
-    private static final long GIBIBYTE = 1L << 30;
+    private static final Logger LOG = LoggerFactory.getLogger(DyingProcesses.class);
+private static final long GIBIBYTE = 1L << 30;
     /** A smaller process is gone within 0.1 s. */
     private static final long LARGE_BYTES = GIBIBYTE;
     /** Twice what small pages were measured to take. */
@@ -46,7 +49,10 @@ public final class DyingProcesses {
     public void kill(ProcessId id, boolean writesNoFile) {
         Optional<List<Path>> devices = writesNoFile && !silenced.containsKey(id) ? silence(id) : Optional.empty();
         QemuProcesses.kill(id.getPid(), id.getStartTicks());
-        devices.ifPresent(open -> silenced.put(id, open));
+        devices.ifPresent(open -> {
+silenced.put(id, open);
+log(id, "its connections and devices were stopped before the kill");
+});
     }
 
     private static Optional<List<Path>> silence(ProcessId id) {
@@ -61,7 +67,7 @@ public final class DyingProcesses {
             long deadline = System.nanoTime() + (passed ? DEVICE_STILL_NANOS : STILL_NANOS);
             while (!process.still()) {
                 if (System.nanoTime() - deadline > 0) {
-                    return Optional.empty();
+throw new IOException("a thread does not come back from the kernel");
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
@@ -71,9 +77,17 @@ public final class DyingProcesses {
             // Somebody else's kill may have taken its descriptors away while they were listed.
             return QemuProcesses.dying(id.getPid()) ? Optional.empty() : Optional.of(devices);
         } catch (IOException noProof) {
-            return Optional.empty();
-        }
-    }
+if (QemuProcesses.startTicks(id.getPid()).isPresent() && !QemuProcesses.dying(id.getPid())) {
+log(id, "it counts as a writer until it is gone: " + noProof);
+}
+return Optional.empty();
+}
+}
+
+/** A log can hang, and other processes may be waiting for their kill. */
+private static void log(ProcessId id, String text) {
+Thread.ofPlatform().daemon().name("kill-log").start(() -> LOG.info("process {}: {}", id.getPid(), text));
+}
 
     private static long residentBytes(int pid) throws IOException {
         return HostFacts.pageBytes()

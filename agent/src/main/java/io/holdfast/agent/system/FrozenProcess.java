@@ -207,9 +207,13 @@ public record FrozenProcess(int pid, long startTicks) {
     private Map<Integer, String> descriptors() throws IOException {
         Map<Integer, String> targets = new HashMap<>();
         for (Path entry : list(proc("fd"))) {
-            targets.put(
+            try {
+targets.put(
                     Integer.parseInt(entry.getFileName().toString()),
                     Files.readSymbolicLink(entry).toString());
+} catch (NoSuchFileException closed) {
+// Only a process that is not frozen yet, or is dying, closes one.
+}
         }
         return targets;
     }

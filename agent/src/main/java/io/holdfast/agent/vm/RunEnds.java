@@ -138,19 +138,11 @@ public final class RunEnds {
         harmless.addAll(keeper.board().keeper().getHarmlessList());
         endedEarly.retainAll(harmless);
         for (LocalRun localRun : localRuns.all()) {
-            // Work on disks ends its run by itself.
-            if (localRun.phase() != LocalRun.Phase.STARTING
+            // Work on disks ends its run by itself. Devices are free only when the process is gone.
+if (localRun.phase() != LocalRun.Phase.STARTING && localRun.devices().isEmpty()
                     && harmless.contains(id(localRun))
                     && endedEarly.add(id(localRun))) {
-                // The next run could not get the devices yet. The keeper feeds the watchdog meanwhile.
-                if (localRun.devices().isEmpty()) {
-                    gone(localRun);
-                } else {
-                    LOG.info(
-                            "VM {} run {} writes no more, and its devices are stopped",
-                            localRun.vmId(),
-                            localRun.run());
-                }
+                gone(localRun);
             }
         }
     }

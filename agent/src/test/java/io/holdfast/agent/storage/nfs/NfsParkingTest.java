@@ -104,7 +104,7 @@ class NfsParkingTest {
 
     @Test
     void onlyAConnectionThatHoldsDataIsReset() throws IOException {
-        assumeTrue(Export.cancellable(), "it needs root, and a kernel with CONFIG_INET_DIAG_DESTROY");
+        assertThat(Export.cancellable()).as("it needs root, and a kernel with CONFIG_INET_DIAG_DESTROY").isTrue();
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.INET);
                 SocketChannel client = SocketChannel.open(StandardProtocolFamily.INET)) {
             InetSocketAddress address = (InetSocketAddress)
