@@ -145,9 +145,12 @@ class GateTest {
         world.hosts.values().forEach(host -> host.watchdogArmed = false);
         world.run(1000);
         cut(true, hosts(world, 1, 5));
-// A proof that is overdue holds no place any more.
-world.run(20_000);
-assertThat(world.state.recoveries().values().stream().filter(each -> each.preferredHost() != null).count()).isOne();
+        // A proof that is overdue holds no place any more.
+        world.run(20_000);
+        assertThat(world.state.recoveries().values().stream()
+                        .filter(each -> each.preferredHost() != null)
+                        .count())
+                .isOne();
     }
 
     @Test

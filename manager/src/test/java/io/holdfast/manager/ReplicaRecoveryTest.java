@@ -111,7 +111,7 @@ class ReplicaRecoveryTest {
         String[] vms = twoReplicated();
         assertThat(recover(b, vms[1], WORD)).contains("still runs at a");
         a.finish("POST", "/vms/" + vms[1] + "/actions/stop", "{}");
-        assertThat(recover(b, vms[1], "")).contains("could start. Delete it");
+        assertThat(recover(b, vms[1], "")).contains("could start", "or delete it");
         a.must("DELETE", "/vms/" + vms[1] + "?disks=true", "");
         assertThat(TwoSites.replication(a, vms[0]).toString()).contains("holdfast replica recover");
         assertThat(recover(b, vms[1], "")).isEqualTo("done");
@@ -155,6 +155,13 @@ class ReplicaRecoveryTest {
         sites.awaitRpo(vm);
         sites.assertRunsOnlyAt(a, vm);
         assertThat(b.state("friday")).isEqualTo("running");
+    }
+
+    @Test
+    void aTimeToTheSecondFindsThePointOfThatSecond() {
+        String vm = sites.replicated(a);
+        String before = keepPoint(vm).replaceFirst("\\.\\d+Z", "Z");
+        assertThat(recover(b, vm, before + ", 'newName': 'monday'")).isEqualTo("done");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.holdfast.agent.system;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Kills processes, and proves that a large one writes no more while the kernel still frees its memory
@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class DyingProcesses {
     private static final Logger LOG = LoggerFactory.getLogger(DyingProcesses.class);
-private static final long GIBIBYTE = 1L << 30;
+    private static final long GIBIBYTE = 1L << 30;
     /** A smaller process is gone within 0.1 s. */
     private static final long LARGE_BYTES = GIBIBYTE;
     /** Twice what small pages were measured to take. */
@@ -50,9 +50,9 @@ private static final long GIBIBYTE = 1L << 30;
         Optional<List<Path>> devices = writesNoFile && !silenced.containsKey(id) ? silence(id) : Optional.empty();
         QemuProcesses.kill(id.getPid(), id.getStartTicks());
         devices.ifPresent(open -> {
-silenced.put(id, open);
-log(id, "its connections and devices were stopped before the kill");
-});
+            silenced.put(id, open);
+            log(id, "its connections and devices were stopped before the kill");
+        });
     }
 
     private static Optional<List<Path>> silence(ProcessId id) {
@@ -67,7 +67,7 @@ log(id, "its connections and devices were stopped before the kill");
             long deadline = System.nanoTime() + (passed ? DEVICE_STILL_NANOS : STILL_NANOS);
             while (!process.still()) {
                 if (System.nanoTime() - deadline > 0) {
-throw new IOException("a thread does not come back from the kernel");
+                    throw new IOException("a thread does not come back from the kernel");
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
@@ -77,17 +77,17 @@ throw new IOException("a thread does not come back from the kernel");
             // Somebody else's kill may have taken its descriptors away while they were listed.
             return QemuProcesses.dying(id.getPid()) ? Optional.empty() : Optional.of(devices);
         } catch (IOException noProof) {
-if (QemuProcesses.startTicks(id.getPid()).isPresent() && !QemuProcesses.dying(id.getPid())) {
-log(id, "it counts as a writer until it is gone: " + noProof);
-}
-return Optional.empty();
-}
-}
+            if (QemuProcesses.startTicks(id.getPid()).isPresent() && !QemuProcesses.dying(id.getPid())) {
+                log(id, "it counts as a writer until it is gone: " + noProof);
+            }
+            return Optional.empty();
+        }
+    }
 
-/** A log can hang, and other processes may be waiting for their kill. */
-private static void log(ProcessId id, String text) {
-Thread.ofPlatform().daemon().name("kill-log").start(() -> LOG.info("process {}: {}", id.getPid(), text));
-}
+    /** A log can hang, and other processes may be waiting for their kill. */
+    private static void log(ProcessId id, String text) {
+        Thread.ofPlatform().daemon().name("kill-log").start(() -> LOG.info("process {}: {}", id.getPid(), text));
+    }
 
     private static long residentBytes(int pid) throws IOException {
         return HostFacts.pageBytes()

@@ -208,12 +208,12 @@ public record FrozenProcess(int pid, long startTicks) {
         Map<Integer, String> targets = new HashMap<>();
         for (Path entry : list(proc("fd"))) {
             try {
-targets.put(
-                    Integer.parseInt(entry.getFileName().toString()),
-                    Files.readSymbolicLink(entry).toString());
-} catch (NoSuchFileException closed) {
-// Only a process that is not frozen yet, or is dying, closes one.
-}
+                targets.put(
+                        Integer.parseInt(entry.getFileName().toString()),
+                        Files.readSymbolicLink(entry).toString());
+            } catch (NoSuchFileException closed) {
+                // Only a process that is not frozen yet, or is dying, closes one.
+            }
         }
         return targets;
     }

@@ -139,7 +139,8 @@ public final class RunEnds {
         endedEarly.retainAll(harmless);
         for (LocalRun localRun : localRuns.all()) {
             // Work on disks ends its run by itself. Devices are free only when the process is gone.
-if (localRun.phase() != LocalRun.Phase.STARTING && localRun.devices().isEmpty()
+            if (localRun.phase() != LocalRun.Phase.STARTING
+                    && localRun.devices().isEmpty()
                     && harmless.contains(id(localRun))
                     && endedEarly.add(id(localRun))) {
                 gone(localRun);

@@ -219,12 +219,17 @@ final class ReplicaRecovery {
 
     /** With an instant it is never just "the newest", for one may have followed that is infected. */
     private String point(Vm vm) {
+        // The console shows points to the second, so such a time means the first point of that second.
+        long upTo = ReplicaPoints.known(sites, vm).stream()
+                .mapToLong(PlanRun.Point::wallMillis)
+                .filter(at -> at - at % 1000 == order.beforeMillis())
+                .min()
+                .orElse(order.beforeMillis());
         if (order.beforeMillis() == 0
-                || (vm.part().settled() instanceof Replica.Point its && its.cutWallMillis() <= order.beforeMillis())) {
+                || (vm.part().settled() instanceof Replica.Point its && its.cutWallMillis() <= upTo)) {
             return "";
         }
-        if (ReplicaPoints.lastUpTo(ReplicaPoints.known(sites, vm), order.beforeMillis())
-                instanceof PlanRun.Point point) {
+        if (ReplicaPoints.lastUpTo(ReplicaPoints.known(sites, vm), upTo) instanceof PlanRun.Point point) {
             return point.id();
         }
         throw SiteText.NO_SUCH_POINT.refusal(vm.name());

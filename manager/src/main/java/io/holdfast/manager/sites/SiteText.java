@@ -143,11 +143,11 @@ enum SiteText {
             "The plan {1} can still start {0}. Take it out there: holdfast recovery-plan remove-vm {1} {0}",
             "计划 {1} 仍可启动 {0}。请在该站点将其移出：holdfast recovery-plan remove-vm {1} {0}"),
     CAN_START(
-            "{0} exists, and could start. Delete it, or recover the replica as a new VM. If you are sure that it stays off, recover without a proof.",
-            "{0} 仍然存在，并且可能启动。请删除它，或将容灾副本恢复为新虚拟机。如果确定它不会再启动，可在无证明的情况下恢复。"),
+            "{0} exists, and could start. Recover the replica as a new VM with --as NAME. To replace it, make sure that it stays off and add --without-proof, or delete it.",
+            "{0} 仍然存在，并且可能启动。请用 --as NAME 将容灾副本恢复为新虚拟机。如要取代它，请确保它不会再启动并加上 --without-proof，或将其删除。"),
     ORIGINAL_RUNS(
-            "{0} still runs at {1}. Stop it there, or recover the replica as a new VM.",
-            "{0} 仍在 {1} 运行。请在那里停止它，或将容灾副本恢复为新虚拟机。"),
+            "{0} still runs at {1}. Recover the replica as a new VM with --as NAME. Or stop it there, and add --without-proof.",
+            "{0} 仍在 {1} 运行。请用 --as NAME 将容灾副本恢复为新虚拟机；或在那里停止它，然后加上 --without-proof。"),
     ORIGINAL_UNKNOWN(
             "No peer site tells whether it runs {0}. Recover it as a new VM. Or make sure that it is off there and stays off, and add --without-proof.",
             "没有对端站点说明它是否在运行 {0}。请将其恢复为新虚拟机；或确保它在对端已关机且不会再启动，然后加上 --without-proof。"),
@@ -156,8 +156,8 @@ enum SiteText {
             "It was recovered at this site. Stop it at {0}, and take it out of the plan there.",
             "它已在本站点恢复。请在 {0} 停止它，并将其移出计划。"),
     NO_SUCH_POINT(
-            "{0} has no known point up to that time. Choose one of holdfast replica list, or name no time.",
-            "{0} 在该时刻之前没有已知的恢复点。请从 holdfast replica list 中选择，或不指定时刻。"),
+            "{0} has no known point up to that time. Choose one of holdfast replica list --points, or name no time.",
+            "{0} 在该时刻之前没有已知的恢复点。请从 holdfast replica list --points 中选择，或不指定时刻。"),
     VM_NAME_TAKEN("A VM is named {0} already. Choose another name.", "已有名为 {0} 的虚拟机。请改用其他名称。"),
     STANDBY_ALONE(
             "{0} does not answer. If it is lost, fail over first. After a forced removal, the replicas can only be recovered one by one.",

@@ -2,7 +2,6 @@ package io.holdfast.agent.storage.nfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;
@@ -104,7 +103,9 @@ class NfsParkingTest {
 
     @Test
     void onlyAConnectionThatHoldsDataIsReset() throws IOException {
-        assertThat(Export.cancellable()).as("it needs root, and a kernel with CONFIG_INET_DIAG_DESTROY").isTrue();
+        assertThat(Export.cancellable())
+                .as("it needs root, and a kernel with CONFIG_INET_DIAG_DESTROY")
+                .isTrue();
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.INET);
                 SocketChannel client = SocketChannel.open(StandardProtocolFamily.INET)) {
             InetSocketAddress address = (InetSocketAddress)
