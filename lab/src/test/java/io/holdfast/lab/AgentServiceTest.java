@@ -82,6 +82,12 @@ final class AgentServiceTest {
     }
 
     @Test
+    @Order(0)
+    void theKeepersUnitLetsItCancelNfsRequests() {
+        Waiting.until(() -> log().contains("can cancel NFS requests"), 200, LIMIT_MILLIS, AgentServiceTest::log);
+    }
+
+    @Test
     @Order(1)
     void aTypingErrorIsRefusedAndTheAgentThatRunsIsLeftAlone() {
         HOST.run("sh", "-c", "cp " + SETTINGS + " /run/good; echo watchdog.timeout.milis=5 >>" + SETTINGS);

@@ -96,6 +96,10 @@ final class NfsRequests implements Runnable {
     @Override
     public void run() {
         able = Export.cancellable();
+        if (able) {
+            // A log can hang.
+            Thread.ofPlatform().daemon().name("nfs-log").start(() -> LOG.info("this keeper can cancel NFS requests"));
+        }
         try {
             while (true) {
                 if (lost.isEmpty() && cancelled.isEmpty()) {
