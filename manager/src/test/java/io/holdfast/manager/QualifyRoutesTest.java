@@ -7,6 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerReading;
+import io.holdfast.manager.tasks.NewTask;
+import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Task;
+import io.holdfast.manager.tasks.TaskKind;
+import io.holdfast.manager.tasks.TaskText;
+import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.protocol.lease.BmcTimer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -124,6 +130,28 @@ class QualifyRoutesTest {
             assertThat(manager.post(MAINTENANCE, "{\"enabled\": false}").status())
                     .as("the manual's next command, at once")
                     .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aLookBeforeTheWorkHasBegunDoesNotEndItsTask() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 2, 0);
+            Tasks tasks = manager.manager.tasks();
+            Task.Subject subject = Task.Subject.MANAGEMENT;
+            AtomicBoolean begun = new AtomicBoolean();
+            NewTask task = NewTask.of(TaskKind.QUALIFY, subject, "")
+                    .runBy(
+                            "early",
+                            (_, _) -> begun.get() ? Progress.RUNNING : Progress.interrupted(TaskText.INTERRUPTED.of()),
+                            () -> {
+                                tasks.lookAt(TaskKind.QUALIFY, subject);
+                                begun.set(true);
+                            });
+            tasks.lookAt(TaskKind.QUALIFY, subject);
+            assertThat(tasks.get(tasks.begin(task, "root", null)).orElseThrow().over())
+                    .isFalse();
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,6 +55,9 @@ public final class Tasks {
     private final Map<TaskKind, Follower> followers = new ConcurrentHashMap<>();
     /** By task: those whose work lives in this process. */
     private final Map<String, Follower> own = new ConcurrentHashMap<>();
+
+    /** Tasks whose work is just being started. A look would not find it yet, and end them as interrupted. */
+    private final Set<String> starting = ConcurrentHashMap.newKeySet();
 
     private final List<Runnable> finders = new CopyOnWriteArrayList<>();
     private final Succession succession;
@@ -242,8 +246,13 @@ public final class Tasks {
         if (asked.own() instanceof Follower follower) {
             own.put(task.id(), follower);
         }
-        records.change(task.id(), _ -> new TaskStatus(task, Progress.RUNNING));
-        asked.start().run();
+        starting.add(task.id());
+        try {
+            records.change(task.id(), _ -> new TaskStatus(task, Progress.RUNNING));
+            asked.start().run();
+        } finally {
+            starting.remove(task.id());
+        }
     }
 
     /**
@@ -367,7 +376,7 @@ public final class Tasks {
     @SuppressWarnings("ReferenceEquality")
     private @Nullable TaskStatus refresh(String id) {
         TaskStatus before = records.get(id);
-        if (before == null || before.over() || !started) {
+        if (before == null || before.over() || !started || starting.contains(id)) {
             return before;
         }
         Task task = before.task();
