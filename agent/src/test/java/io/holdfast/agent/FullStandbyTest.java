@@ -13,7 +13,8 @@ class FullStandbyTest extends ReplicationRig {
 
     @Override
     void beforeAgent() throws Exception {
-        shell("mount -t tmpfs -o size=400m tmpfs " + store);
+        // By default a tmpfs is sticky. There, Debian's fs.protected_regular keeps even root from replacing QEMU's files.
+        shell("mount -t tmpfs -o size=400m,mode=755 tmpfs " + store);
     }
 
     private void aCleanPoint(String replicaSize) throws Exception {

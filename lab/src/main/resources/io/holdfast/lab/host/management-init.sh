@@ -24,6 +24,8 @@ if [ "$role" = systemd ]; then
   mount -t overlay overlay -o lowerdir=/,upperdir=/run/disk/root,workdir=/run/disk/work /run/root
   cd /run/root
   mount -t proc proc proc
+  # These settings belong to the whole machine, and this systemd would change them.
+  for settings in proc/sys/{fs,vm}; do mount --bind -o ro "$settings" "$settings"; done
   mount -t sysfs sysfs sys
   mount -t tmpfs -o mode=755 tmpfs run
   mkdir -p run/lab run/disk run/old

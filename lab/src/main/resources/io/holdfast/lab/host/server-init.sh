@@ -9,6 +9,8 @@ mkdir -p "$here"/{root,work,system}
 mount -t overlay overlay -o "lowerdir=$layers,upperdir=$here/root,workdir=$here/work" "$here/system"
 cd "$here/system"
 mount -t proc proc proc
+# These settings belong to the whole machine, and this systemd would change them.
+for settings in proc/sys/{fs,vm}; do mount --bind -o ro "$settings" "$settings"; done
 mount -t sysfs sysfs sys
 mount -t cgroup2 none sys/fs/cgroup
 mount -t tmpfs -o mode=755 tmpfs run
