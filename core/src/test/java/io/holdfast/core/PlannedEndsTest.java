@@ -76,4 +76,41 @@ class PlannedEndsTest {
         assertThat(single.request(new Request.ShutDownHost(World.host(1), false)))
                 .isNull();
     }
+
+    @Test
+    void theRebootOfAHostWithoutStorageLetsItsGuestsStartElsewhere() {
+        World sick = World.withDefaults(2, 2);
+        sick.at(1).storageCut = true;
+        sick.run(8000);
+        assertThat(sick.on(1)).hasSize(1);
+
+        assertThat(sick.request(new Request.ShutDownHost(World.host(1), true))).isNull();
+        sick.run(5000);
+        assertThat(sick.on(2)).hasSize(2);
+    }
+
+    @Test
+    void guestsThatNoOtherHostTakesWaitForThatReboot() {
+        World sick = World.withDefaults(2, 2);
+        sick.request(new Request.SetAdminState(World.host(2), AdminState.DISABLED));
+        sick.at(1).storageCut = true;
+        sick.run(8000);
+
+        assertThat(sick.request(new Request.ShutDownHost(World.host(1), true))).isNull();
+        assertThat(sick.state.hostWork().values())
+                .singleElement()
+                .satisfies(work -> assertThat(work.frozen()).hasSize(1));
+    }
+
+    @Test
+    void soDoThoseWhoseStorageIsAwayForAllHosts() {
+        World sick = World.withDefaults(2, 2);
+        sick.storageDead = true;
+        sick.run(8000);
+
+        assertThat(sick.request(new Request.ShutDownHost(World.host(1), true))).isNull();
+        assertThat(sick.state.hostWork().values())
+                .singleElement()
+                .satisfies(work -> assertThat(work.frozen()).hasSize(1));
+    }
 }

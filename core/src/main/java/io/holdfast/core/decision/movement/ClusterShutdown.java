@@ -40,7 +40,8 @@ public final class ClusterShutdown {
         }
         due.stream()
                 .filter(host -> turn.health(host.id()).reporting())
-                .forEach(host -> HostMaintenance.goDown(turn, host, HostWork.Kind.SHUTDOWN, ShutdownPolicy.FREEZE));
+                .forEach(host ->
+                        HostMaintenance.goDown(turn, host, HostWork.Kind.SHUTDOWN, ShutdownPolicy.FREEZE, List.of()));
         return null;
     }
 

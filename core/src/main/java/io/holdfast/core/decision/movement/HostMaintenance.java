@@ -11,16 +11,19 @@ import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.Shutdowns;
+import io.holdfast.core.decision.recovery.StorageLoss;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.HostWork;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.settings.ShutdownPolicy;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
@@ -99,8 +102,24 @@ public final class HostMaintenance {
         if (policy != ShutdownPolicy.MIGRATE && staysDown(turn, host, kind, policy) instanceof Rejected refused) {
             return refused;
         }
-        goDown(turn, host, kind, policy);
+        goDown(turn, host, kind, policy, policy == ShutdownPolicy.FREEZE ? withoutStorage(turn, host) : List.of());
         return null;
+    }
+
+    /**
+     * The guests whose storage this host has lost, if other hosts take them. Waiting for the host would cancel their
+     * failover, and it may come back without that storage.
+     */
+    private static List<VmId> withoutStorage(StepDraft turn, Host host) {
+        List<Vm> stalled = running(turn, host).stream()
+                .filter(id -> StorageLoss.holdsUp(turn, id, host.id()))
+                .filter(id -> turn.frozenWith(id) == null && !DiskWork.underWay(turn, id))
+                .map(turn::vm)
+                .filter(vm -> vm.priority() != RestartPriority.NEVER)
+                .toList();
+        return turn.settings().haMode() == HaMode.ACTIVE && PlannedEnds.leave(turn, stalled, host.id()) == null
+                ? stalled.stream().map(Vm::id).toList()
+                : List.of();
     }
 
     /** Guests that are being ended already do not count. Those of a cluster's only host can only wait for it. */
@@ -130,8 +149,10 @@ public final class HostMaintenance {
         return running;
     }
 
-    static void goDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy) {
+    /** @param leaving guests that start elsewhere whatever the policy is */
+    static void goDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy, List<VmId> leaving) {
         List<VmId> running = running(turn, host);
+        running.removeAll(leaving);
         HostWork before = turn.hostWork().get(host.id());
         turn.put(new HostWork(
                 host.id(),
@@ -147,6 +168,7 @@ public final class HostMaintenance {
                 host.name(),
                 policy.message().asArgument(),
                 String.valueOf(running.size()));
+        leaving.forEach(id -> Recoveries.cold(turn, id, null, false));
         for (VmId id : running) {
             if (policy == ShutdownPolicy.FREEZE) {
                 halt(turn, id);

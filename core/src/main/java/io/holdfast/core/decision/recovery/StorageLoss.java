@@ -103,7 +103,7 @@ public final class StorageLoss {
     }
 
     /** The guest can't reach a datastore of its disks, or that is full: whatever it seems to lack comes from there. */
-    static boolean holdsUp(StepDraft turn, VmId id, HostId host) {
+    public static boolean holdsUp(StepDraft turn, VmId id, HostId host) {
         Vm vm = turn.vms().get(id);
         for (DatastoreId datastore : vm == null ? List.<DatastoreId>of() : vm.writableDatastores()) {
             LeaseStatus lease = turn.health(host).lease(datastore);
