@@ -192,6 +192,8 @@ class ArchitectureTest {
                 "ALARM_CEPH_PATH",
                 "ALARM_CEPH_WITHDRAWN",
                 "ALARM_CEPH_KEY",
+                "ALARM_CEPH_NOT_TOLD",
+                "ALARM_CEPH_BLOCKLIST",
                 "ALARM_LEADER_CUT_OFF",
                 "ALARM_NO_LOCK_OUT",
                 "ALARM_HOST_CPU",

@@ -155,7 +155,11 @@ class SharedDiskRoutesTest extends InventoryRig {
         JsonNode fence = done(root, "POST", "/vms/db1/actions/fence", "{'waitMillis': 2000}");
         assertThat(fence.path("held").asBoolean()).as("%s", fence).isTrue();
         assertThat(fence.path("ended").asBoolean()).isFalse();
+        agents.advance(Duration.ofSeconds(11));
+        assertThat(root.get("/alarms").body().toString()).contains("db1 has ended, but datastore fast");
         outcome.set(Outcome.DONE);
+        agents.advance(Duration.ofSeconds(30));
+        assertThat(root.get("/alarms").body().toString()).doesNotContain("alarm-ceph-blocklist");
         assertThat(root.get("/vms/db1/fence?waitMillis=25000")
                         .body()
                         .path("ended")

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.protocol.agent.CephOsd;
 import io.holdfast.protocol.agent.CephStatus;
+import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Report;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +73,7 @@ class StorageHostTest {
                     .setMinReplicas(2)
                     .setFailureDomain("host")
                     .build();
+            AtomicBoolean denied = new AtomicBoolean(true);
             List<String> orders = new CopyOnWriteArrayList<>();
             for (String name : List.of("host1", "host2", "host3")) {
                 cluster.host(name).hardware =
@@ -84,6 +87,8 @@ class StorageHostTest {
                             .addAllUnreached(name.equals("host1") ? List.of("host2") : List.of());
                     if (asked.getWithdraw()) {
                         orders.add(name + " leaves");
+                    } else if (asked.hasDeadHostName() && denied.get()) {
+                        result.setOutcome(Outcome.FAILED).setMessage("access denied");
                     } else if (asked.hasDeadHostName()) {
                         orders.add(asked.getDeadHostName() + " is dead");
                     }
@@ -100,7 +105,12 @@ class StorageHostTest {
             cluster.host("host2").powerOff();
             panel.set(cluster.bmc("host2"), PowerState.OFF);
             agents.advance(Duration.ofSeconds(10));
+            assertThat(manager.get("/alarms").body().toString())
+                    .contains("told that host2 has failed", "access denied");
+            denied.set(false);
+            agents.advance(Duration.ofSeconds(5));
             assertThat(orders).containsOnlyOnce("host2 is dead");
+            assertThat(manager.get("/alarms").body().toString()).doesNotContain("alarm-ceph-not-told");
         }
     }
 

@@ -766,6 +766,14 @@ public enum Message implements Wording {
             WARNING,
             "{1} is kept out of the Ceph of datastore {0} until its network has worked for two minutes. Its own guests may stand still.",
             "在网络恢复满两分钟之前，{1} 暂时退出数据存储 {0} 的 Ceph。该主机上的虚拟机可能停顿。"),
+    ALARM_CEPH_NOT_TOLD(
+            WARNING,
+            "The Ceph of datastore {0} could not be told that {1} has failed, so its guests wait for the time-out of Ceph: {2}",
+            "无法将 {1} 的故障通知数据存储 {0} 的 Ceph，因此其虚拟机要等到 Ceph 自身超时：{2}"),
+    ALARM_CEPH_BLOCKLIST(
+            WARNING,
+            "{0} has ended, but datastore {1} has not blocklisted it. The VMs that share its disk get no confirmation of the fencing: {2}",
+            "{0} 已终止，但数据存储 {1} 尚未将其列入黑名单。与它共享磁盘的虚拟机得不到隔离确认：{2}"),
     ALARM_CEPH_KEY(
             WARNING,
             "{1} lacks the key to tell Ceph of a dead host, so datastore {0} pauses for longer. Expand the datastore with a host and a disk that it has already.",

@@ -6,6 +6,7 @@ import io.holdfast.core.ceph.DeadHosts;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.link.CephRequests;
@@ -86,18 +87,33 @@ public final class CephMembers {
     /** One host after the other, so that each count of the remaining replicas sees the mark before it. */
     private void tell(Pool pool) throws InterruptedException {
         for (Host dead : pool.memory().dead().due(pool.state(), workers.nanos())) {
-            for (Host messenger : DeadHosts.messengers(pool.state())) {
-                HostCalls.Work answer = requests.tellDead(pool.state(), messenger, pool.datastore(), dead);
-                if (!(answer instanceof HostCalls.Work.Failed failed && failed.refused())) {
-                    LOG.info("telling Ceph that {} is dead: {}", dead.name(), CephRequests.detail(answer));
-                }
-                if (answer instanceof HostCalls.Work.Done) {
-                    pool.memory().dead().told(pool.state(), dead.id(), workers.nanos());
-                    break;
-                }
-            }
+            tell(pool, dead);
         }
         workers.sleep(AGAIN);
+    }
+
+    private void tell(Pool pool, Host dead) {
+        String problem = "";
+        for (Host messenger : DeadHosts.messengers(pool.state())) {
+            HostCalls.Work answer = requests.tellDead(pool.state(), messenger, pool.datastore(), dead);
+            // A host refuses if it runs no monitor of this pool, or lacks the key. The key has its own alarm.
+            if (answer instanceof HostCalls.Work.Failed failed && failed.refused()) {
+                continue;
+            }
+            LOG.info("telling Ceph that {} is dead: {}", dead.name(), CephRequests.detail(answer));
+            if (answer instanceof HostCalls.Work.Done) {
+                pool.memory().dead().told(pool.state(), dead.id(), workers.nanos());
+                alarms.clear(subject(pool, dead.id()));
+                return;
+            }
+            problem = CephRequests.detail(answer);
+        }
+        if (!problem.isEmpty()) {
+            alarms.raise(
+                    Message.ALARM_CEPH_NOT_TOLD,
+                    subject(pool, dead.id()),
+                    List.of(pool.datastore().name(), dead.name(), problem));
+        }
     }
 
     private void surveyAll(Jobs<DatastoreId> surveying) {
@@ -109,6 +125,9 @@ public final class CephMembers {
             if (pool.state().leading()) {
                 Stream.of(Message.ALARM_CEPH_PATH, Message.ALARM_CEPH_WITHDRAWN, Message.ALARM_CEPH_KEY)
                         .forEach(message -> subjects.add(subject(pool, message)));
+                pool.state().health().values().stream()
+                        .filter(health -> !health.reporting())
+                        .forEach(health -> subjects.add(subject(pool, health.host())));
                 surveying.begin(pool.datastore().id(), () -> survey(pool));
             }
         }
@@ -161,5 +180,9 @@ public final class CephMembers {
 
     private static String subject(Pool pool, Message message) {
         return pool.datastore().id().value() + "/" + message.name();
+    }
+
+    private static String subject(Pool pool, HostId silent) {
+        return pool.datastore().id().value() + "/" + silent.value();
     }
 }

@@ -5,11 +5,14 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Message;
 import io.holdfast.manager.link.CephRequests;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.work.Jobs;
+import io.holdfast.manager.work.StandingAlarms;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.EndedMember;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +30,25 @@ final class EndedMembers {
     private static final String OLDER_AGENT = "doesn't know the request";
 
     private final CephRequests requests;
+    private final StandingAlarms alarms;
     private final Jobs<VmId> jobs;
+    private final Map<VmId, Long> failedRuns = new ConcurrentHashMap<>();
     private final Map<VmId, Long> evictedRuns = new ConcurrentHashMap<>();
 
-    EndedMembers(CephRequests requests, Workers workers) {
+    EndedMembers(CephRequests requests, Workers workers, StandingAlarms alarms) {
         this.requests = requests;
+        this.alarms = alarms;
         jobs = workers.jobs("ended-members");
+    }
+
+    /** Tries again what has failed, so that its alarm ends even if no partner asks any more. */
+    void retry(Collection<State> states) {
+        failedRuns.forEach((id, run) -> {
+            if (states.stream().filter(State::leading).allMatch(state -> evicted(state, id, run))
+                    && failedRuns.remove(id, run)) {
+                alarms.clear(id.value());
+            }
+        });
     }
 
     /** Whether no write of this ended run can reach a shared image. If one can, a host is asked; this never waits. */
@@ -55,20 +71,26 @@ final class EndedMembers {
         }
         jobs.begin(id, () -> {
             if (pools.entrySet().stream()
-                    .allMatch(
-                            pool -> evict(state, pool.getKey(), pool.getValue().build()))) {
+                    .allMatch(pool ->
+                            evict(state, id, pool.getKey(), pool.getValue().build()))) {
                 evictedRuns.merge(id, run, Math::max);
             }
         });
         return false;
     }
 
-    private boolean evict(State state, Datastore pool, EndedMember ended) {
+    private boolean evict(State state, VmId id, Datastore pool, EndedMember ended) {
         HostCalls.Work answer = requests.evict(state, pool, ended);
         if (answer instanceof HostCalls.Work.Done) {
             return true;
         }
         LOG.warn("VM {} is not blocklisted on {}: {}", ended.getVmId(), pool.name(), CephRequests.detail(answer));
-        return CephRequests.detail(answer).contains(OLDER_AGENT);
+        if (CephRequests.detail(answer).contains(OLDER_AGENT)) {
+            return true;
+        }
+        failedRuns.merge(id, ended.getRun(), Math::max);
+        String name = state.vms().get(id) instanceof Vm vm ? vm.name() : id.value();
+        alarms.raise(Message.ALARM_CEPH_BLOCKLIST, id.value(), List.of(name, pool.name(), CephRequests.detail(answer)));
+        return false;
     }
 }
