@@ -1,19 +1,15 @@
 package io.holdfast.agent.state;
 
 import io.holdfast.protocol.agent.EndCause;
-import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,12 +128,19 @@ public final class RunJournal {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunJournal.class);
 
-    private final Path file;
+    /** So many acknowledged ends keep their details. Each change rewrites them. */
+    private static final int RECENT_ENDS = 1000;
+
+    private static final int LOADED_AT_ONCE = 8000;
+
+    private final RunJournalFile file;
+    private final RunArchive archive;
     private final Object writing = new Object();
     private volatile List<Entry> entries;
 
     public RunJournal(Path stateDirectory) throws IOException {
-        file = stateDirectory.resolve("runs");
+        file = new RunJournalFile(stateDirectory.resolve("runs"));
+        archive = new RunArchive(stateDirectory);
         entries = load();
     }
 
@@ -155,11 +158,13 @@ public final class RunJournal {
 
     /** The highest run of this VM that has ended here, 0: none. */
     public long highestEnded(String vmId) {
-        return entries.stream()
+        // The archive is read second, because an end may be moving there.
+        long recent = entries.stream()
                 .filter(e -> e.vmId().equals(vmId) && e.phase() == Phase.ENDED)
                 .mapToLong(Entry::run)
                 .max()
                 .orElse(0);
+        return Math.max(recent, archive.highestEnded(vmId));
     }
 
     /** False when this run or a higher one has ended here, meanwhile perhaps. */
@@ -336,79 +341,42 @@ public final class RunJournal {
         try {
             store(next);
         } catch (IOException e) {
-            LOG.error("{} can't be written; ends of runs are reported from memory: {}", file, e.getMessage());
+            LOG.error("{} can't be written; ends of runs are reported from memory: {}", file.file(), e.getMessage());
             entries = List.copyOf(next);
         }
     }
 
     private void store(List<Entry> next) throws IOException {
-        StringBuilder text = new StringBuilder();
-        next.forEach(entry -> text.append(line(entry)).append('\n'));
-        DurableFile.replace(file, text + checksum(text.toString()) + "\n");
+        archiveOldEnds(next);
+        file.write(next);
         entries = List.copyOf(next);
     }
 
-    private static String line(Entry e) {
-        List<String> fields = List.of(
-                encode(e.vmId()),
-                Long.toString(e.run()),
-                encode(e.name()),
-                encode(String.join(" ", e.datastores())),
-                encode(e.bootId()),
-                e.phase().name(),
-                e.cause().name(),
-                encode(e.detail()),
-                Boolean.toString(e.acknowledged()),
-                Long.toString(e.spentTarget()),
-                Integer.toString(e.ownershipIndex()));
-        return String.join("\t", fields);
-    }
-
+    /** An older agent has archived nothing, so its journal may be larger than the heap. */
     private List<Entry> load() throws IOException {
-        Optional<byte[]> content = DurableFile.read(file);
-        if (content.isEmpty()) {
-            return List.of();
-        }
-        String text = new String(content.get(), StandardCharsets.UTF_8);
-        int end = text.lastIndexOf('\n', text.length() - 2) + 1;
-        if (!text.substring(end).strip().equals(checksum(text.substring(0, end)))) {
-            throw new IOException(file
-                    + " is damaged; the runs that have ended here are unknown, so nothing may be started. Remove this"
-                    + " host from the cluster and enrol it anew");
-        }
         List<Entry> loaded = new ArrayList<>();
-        text.substring(0, end).lines().forEach(line -> loaded.add(parse(line)));
+        file.read(entry -> {
+            loaded.add(entry);
+            if (loaded.size() % LOADED_AT_ONCE == 0) {
+                archiveOldEnds(loaded);
+            }
+        });
+        archiveOldEnds(loaded);
         return List.copyOf(loaded);
     }
 
-    private static Entry parse(String line) {
-        String[] f = line.split("\t", -1);
-        String datastores = decode(f[3]);
-        return new Entry(
-                decode(f[0]),
-                Long.parseLong(f[1]),
-                decode(f[2]),
-                datastores.isEmpty() ? List.of() : List.of(datastores.split(" ")),
-                decode(f[4]),
-                Phase.valueOf(f[5]),
-                EndCause.valueOf(f[6]),
-                decode(f[7]),
-                Boolean.parseBoolean(f[8]),
-                f.length > 9 ? Long.parseLong(f[9]) : 0,
-                f.length > 10 ? Integer.parseInt(f[10]) : NO_INDEX);
-    }
-
-    private static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    private static String decode(String text) {
-        return URLDecoder.decode(text, StandardCharsets.UTF_8);
-    }
-
-    private static String checksum(String text) {
-        CRC32C crc = new CRC32C();
-        crc.update(text.getBytes(StandardCharsets.UTF_8));
-        return "end " + Long.toHexString(crc.getValue());
+    /** An end leaves the list only when the archive has it on disk. */
+    private void archiveOldEnds(List<Entry> all) {
+        List<Entry> ends = all.stream().filter(Entry::acknowledged).toList();
+        if (ends.size() < 2 * RECENT_ENDS) {
+            return;
+        }
+        List<Entry> old = ends.subList(0, ends.size() - RECENT_ENDS);
+        try {
+            archive.add(old);
+            all.removeAll(new HashSet<>(old));
+        } catch (IOException e) {
+            LOG.error("old runs stay in {}, because its archive can't be written: {}", file.file(), e.getMessage());
+        }
     }
 }
