@@ -265,4 +265,29 @@ class ScopedRolesTest {
         }
         return seen.toString();
     }
+
+    @Test
+    void aRevertChangesNoSettingThatTheRoleMayNotChange() {
+        Answer made = root.post("/vms", """
+                {"name": "web", "cpuCores": 2, "memoryBytes": 67108864,
+                 "disks": [{"datastore": "shared", "sizeBytes": 1048576}]}""");
+        assertThat(made.status()).as("%s", made.body()).isEqualTo(201);
+        RestClient shop = as("operator@default/shop");
+        tag("web", "shop");
+        String revert = "/vms/web/snapshots/old/actions/revert";
+        accepted(shop.post("/vms/web/snapshots", "{\"name\": \"old\"}"));
+        accepted(shop.post(revert + "?settings=true", ""));
+
+        accepted(root.send("PATCH", "/vms/web", "{\"cpuCores\": 1}"));
+        assertThat(shop.post(revert + "?settings=true", "").code()).isEqualTo("role-for-revert");
+        accepted(shop.post(revert, ""));
+        assertThat(root.get("/vms/web").body().path("cpuCores").asInt()).isOne();
+        accepted(as("operator@default").post(revert + "?settings=true", ""));
+        assertThat(root.get("/vms/web").body().path("cpuCores").asInt()).isEqualTo(2);
+    }
+
+    private void accepted(Answer answer) {
+        assertThat(answer.status()).as("%s", answer.body()).isBetween(200, 202);
+        agents.advance(Duration.ofSeconds(10));
+    }
 }

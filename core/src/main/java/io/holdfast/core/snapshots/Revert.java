@@ -47,6 +47,12 @@ public record Revert(Vm vm, Snapshot snapshot) {
                 : null;
     }
 
+    /** Whether the snapshot's settings differ from the VM's, or would drop a change that waits for the next start. */
+    public boolean changesSettings() {
+        return snapshot.settings() instanceof Snapshot.Settings then
+                && !set(vm, then).equals(vm);
+    }
+
     /** The VM while its disks are taken back. */
     public Vm begun(Collection<Volume> volumes, boolean settings) {
         List<Disk> disks = new ArrayList<>(vm.disks());

@@ -110,6 +110,10 @@ public enum AccessProblem implements ProblemKind {
             403,
             "The field {0} names files of a host, so it needs a global administrator. Boot from a disk or an ISO instead.",
             "字段 {0} 指向主机上的文件，需要全局管理员角色。请改为从磁盘或 ISO 启动。"),
+    ROLE_FOR_REVERT(
+            403,
+            "This revert would change the settings of {0}, which needs an operator of its folder or cluster. Ask one, or revert to a snapshot without its settings and memory.",
+            "此次恢复会更改 {0} 的设置，需要其文件夹或集群的操作员角色。请联系该操作员，或在恢复快照时不恢复设置和内存。"),
     ROLE_SCOPE(
             422,
             "The role {0} can't be given. Write ROLE@CLUSTER for a viewer, operator or administrator, or ROLE@CLUSTER/TAG or ROLE@CLUSTER:/FOLDER for a viewer or operator. The tag must have no equals sign.",

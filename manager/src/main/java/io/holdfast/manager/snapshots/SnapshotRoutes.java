@@ -18,9 +18,11 @@ import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Page;
+import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
+import io.holdfast.manager.problem.AccessProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
@@ -303,6 +305,12 @@ public final class SnapshotRoutes {
         boolean memory = found.thing().holdsMemory();
         var revert = new Request.RevertToSnapshot(id, Boolean.TRUE.equals(Page.flag(context, "settings")) || memory);
         State seen = found.loop().state();
+        if (revert.settings()
+                && seen.vms().get(found.thing().vm()) instanceof Vm now
+                && new Revert(now, found.thing()).changesSettings()
+                && !Rights.present().allowsFolder(seen, now.folder())) {
+            throw ProblemException.of(AccessProblem.ROLE_FOR_REVERT, now.name());
+        }
         List<Api.Text> warnings = seen.vms().get(found.thing().vm()) instanceof Vm vm
                 ? SnapshotView.diskChanges(seen, new Revert(vm, found.thing()))
                 : List.of();
