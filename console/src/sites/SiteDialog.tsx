@@ -1,4 +1,4 @@
-import { Button, Form, Input, InputNumber, Modal, Select } from "antd";
+import { Button, Checkbox, Form, Input, InputNumber, Modal, Select } from "antd";
 import { showDialog } from "../actions";
 import { client, unwrap } from "../api/client";
 import { useLive } from "../api/store";
@@ -13,6 +13,7 @@ interface Typed {
   name: string;
   address: string;
   code?: string;
+  newCode?: boolean;
   cluster?: string;
   subnet?: string;
   rate?: number | null;
@@ -23,11 +24,12 @@ export function SiteDialog({ things: [site], onClose }: DialogOf<Site>) {
   const { t } = useWords();
   const sites = useSites();
   const { clusters } = useLive();
-  async function save({ name = site?.name ?? "", address, code, cluster, subnet = "", rate }: Typed) {
+  async function save({ name = site?.name ?? "", address, code, newCode, cluster, subnet = "", rate }: Typed) {
     if (!site && sites.data?.some((other) => other.name === name)) throw new Error(t("sites.taken"));
     const body = {
       address: address.trim(),
       code: code?.trim() || undefined,
+      newCode,
       cluster,
       subnet: subnet.trim(),
       bytesPerSecond: Math.round((rate ?? 0) * mib),
@@ -61,6 +63,11 @@ export function SiteDialog({ things: [site], onClose }: DialogOf<Site>) {
           <Input autoComplete="off" />
         </Form.Item>
       )}
+      {site && site.state !== "pairing" ? (
+        <Form.Item name="newCode" valuePropName="checked" extra={t("sites.newCodeHint")}>
+          <Checkbox>{t("sites.newCode")}</Checkbox>
+        </Form.Item>
+      ) : null}
       {clusters.length > 1 ? (
         <Form.Item name="cluster" label={t("sites.cluster")} rules={required}>
           <Select options={clusters.map(({ name }) => ({ value: name }))} />

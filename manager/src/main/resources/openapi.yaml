@@ -3351,10 +3351,12 @@ paths:
       operationId: askSite
       x-role: open
       security: []
-      summary: For the manager of a peer site. Question and answer are sealed with the keys of the pairing.
+      summary: For the manager of a peer site. A sealed question opens a TLS session, whose records this route then carries.
       parameters:
         - {name: pairing, in: query, required: true, schema: {type: string}}
         - {name: question, in: query, schema: {type: string}}
+        - {name: session, in: query, schema: {type: string}}
+        - {name: tls, in: query, schema: {type: string}}
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/SealedMessage'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -4171,6 +4173,7 @@ components:
       properties:
         address: {type: string, description: 'Of its console, such as https://10.2.0.10:7480. A new site needs it'}
         code: {type: string, description: 'What the other site has given. Without it, the answer tells one'}
+        newCode: {type: boolean, description: 'Drops all keys of the pairing. Nothing is replicated until the other site has the code in the answer'}
         cluster: {type: string, description: 'Takes the replicas of new plans here. Default: the only one'}
         subnet: {type: string, description: 'In which the hosts here receive, such as 10.9.0.0/24. Empty: the management network'}
         bytesPerSecond: {type: integer, format: int64, description: 'For all that this site sends there. 0: no limit'}

@@ -83,6 +83,7 @@ class SiteCommandsTest {
         trials.type("recovery-plan show shop --points", "west", "RTO");
         trials.type("recovery-plan remove shop --force", "shop").untilTaken();
         trials.type("recovery-plan reports shop", "shop", "RTO", "≥");
+        trials.type("peer-site set west --new-code", "peer-site set NAME --code");
         trials.type("peer-site remove west", "west");
         return trials;
     }

@@ -160,7 +160,7 @@ final class TwinReplication {
         for (Receiving taking : order.getReceivingsList()) {
             if (journals.get(taking.getVmId()) instanceof Journal journal
                     && host.runs(taking.getVmId(), journal.run.getVm().getRun())) {
-                journal.link = order.getLinks(0);
+                journal.link = order.getLinksCount() == 0 ? SiteLink.getDefaultInstance() : order.getLinks(0);
                 journal.hold(taking.getHoldsMap());
                 var receiver = status.addReceiversBuilder()
                         .setVmId(taking.getVmId())

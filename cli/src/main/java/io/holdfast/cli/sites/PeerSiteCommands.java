@@ -123,8 +123,19 @@ public final class PeerSiteCommands implements Runnable {
     int set(
             @Parameters(paramLabel = "NAME") String name,
             @Option(names = "--address", paramLabel = "ADDRESS", description = ADDRESS) @Nullable String address,
+            @Option(
+                            names = "--new-code",
+                            description =
+                                    "Pair anew, with new keys. Replication waits until the other site has the code")
+                    boolean newCode,
             @Mixin Settings settings) {
         Api.PeerSiteChange change = settings.change(root).address(address);
+        if (newCode) {
+            if (settings.code != null) {
+                throw root.wrong("give --new-code at one site, and --code at the other");
+            }
+            change.newCode(true);
+        }
         if (change.json().isEmpty()) {
             throw root.wrong("say what to change, for example --bandwidth 10MiB");
         }
@@ -182,8 +193,11 @@ public final class PeerSiteCommands implements Runnable {
                     if (site.code().isEmpty()) {
                         session.terminal().line(session.words().of("peerSite.stored", name));
                     } else {
-                        session.terminal().line(session.words().of("peerSite.code", name));
-                        session.terminal().line("  holdfast peer-site add NAME ADDRESS --code " + site.code());
+                        session.terminal()
+                                .line(session.words()
+                                        .of(change.newCode() ? "peerSite.newCode" : "peerSite.code", name));
+                        String verb = change.newCode() ? "set NAME" : "add NAME ADDRESS";
+                        session.terminal().line("  holdfast peer-site " + verb + " --code " + site.code());
                     }
                 });
     }

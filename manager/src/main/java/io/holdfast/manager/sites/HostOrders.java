@@ -193,6 +193,12 @@ final class HostOrders {
         long lagging = orders.stream().filter(lags).count();
         Pairing keys = peer.pairing();
         for (Replicate.Builder order : orders) {
+            if (!keys.paired()) {
+                // While the sites are paired anew, a host has no keys to dial with.
+                order.getSendingsBuilderList().stream()
+                        .filter(sending -> sending.getPeer().equals(peer.name()))
+                        .forEach(Sending.Builder::clearReceiver);
+            }
             if (keys.paired()
                     && (sends.test(order)
                             || order.getReceivingsList().stream()

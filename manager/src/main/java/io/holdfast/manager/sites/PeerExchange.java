@@ -13,6 +13,7 @@ import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.peersite.SiteHello;
+import io.holdfast.protocol.peersite.SiteQuestion;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ record PeerExchange(Sites sites, PeerLine line, PlanRuns runs, Predicate<String>
                 .limit(DEFINITIONS_AT_ONCE)
                 .toList();
         long askedNanos = sites.frame().workers().nanos();
-        SiteWord word = line.ask(peer, lacking);
+        SiteWord word = line.ask(peer, SiteQuestion.newBuilder().addAllDefinitions(lacking));
         sites.sights().heard(peer.name(), word, askedNanos);
         for (PlanWord theirs : word.getPlansList()) {
             long hold = before.remove(theirs.getId()) instanceof Plan plan

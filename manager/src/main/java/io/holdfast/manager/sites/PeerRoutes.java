@@ -53,7 +53,9 @@ record PeerRoutes(Sites sites, WitnessLine witnesses) {
                 fields.text("subnet", before == null ? "" : before.subnet()).strip();
         long rate = fields.number("bytesPerSecond", before == null ? 0 : before.bytesPerSecond());
         String given = fields.text("code", "").strip().toLowerCase(Locale.ROOT);
+        boolean anew = fields.flag("newCode", false);
         fields.end();
+        RecoveryPlanJson.require(!anew || given.isEmpty(), "newCode", "false");
         RecoveryPlanJson.require(subnet.isEmpty() || Subnet.of(subnet) != null, "subnet", "10.9.0.0/24");
         RecoveryPlanJson.require(
                 rate == 0 || rate >= LEAST_BYTES_PER_SECOND,
@@ -61,7 +63,7 @@ record PeerRoutes(Sites sites, WitnessLine witnesses) {
                 "10000000 (≥ " + LEAST_BYTES_PER_SECOND + ")");
         RecoveryPlanJson.require(
                 given.isEmpty() || given.matches(Pairing.CODE_FORM), "code", "0123abcd-0123abcd-0123abcd-0123abcd");
-        PeerSite peer = new PeerSite(name, address, cluster, subnet, rate, pairing(before, given));
+        PeerSite peer = new PeerSite(name, address, cluster, subnet, rate, pairing(anew ? null : before, given));
         sites.records().put(SiteRecords.PEER, name, peer);
         boolean tells = given.isEmpty() && !peer.pairing().paired();
         Answers.json(

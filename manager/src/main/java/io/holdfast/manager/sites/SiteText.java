@@ -11,6 +11,14 @@ import org.jspecify.annotations.Nullable;
 enum SiteText {
     UNREACHABLE(
             "The peer site {0} does not answer: {1}. Check its address and the link.", "对端站点 {0} 没有应答：{1}。请检查其地址和链路。"),
+    LINK_LATE("the request timed out", "请求超时"),
+    LINK_CLOSED("no connection could be made", "无法建立连接"),
+    LINK_BROKEN("the connection broke off", "连接中断"),
+    LINK_TLS("the TLS handshake failed", "TLS 握手失败"),
+    LINK_STATUS("HTTP status {0}", "HTTP 状态码 {0}"),
+    NO_TLS(
+            "The peer site {0} runs {1}, and no longer shows its TLS key. Upgrade it, or pair the sites anew: holdfast peer-site set {0} --new-code",
+            "对端站点 {0} 运行的是 {1}，且不再出示其 TLS 密钥。请升级该站点，或重新配对：holdfast peer-site set {0} --new-code"),
     UNHEARD(
             "The peer site {0} has not been heard lately. Check the link, and try again.",
             "最近没有收到对端站点 {0} 的消息。请检查链路后重试。"),

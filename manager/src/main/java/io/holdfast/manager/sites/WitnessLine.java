@@ -9,6 +9,8 @@ import io.holdfast.protocol.site.Question;
 import io.holdfast.protocol.site.Standing;
 import io.holdfast.protocol.site.WitnessCode;
 import java.io.IOException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -87,6 +89,8 @@ final class WitnessLine {
                 heard.put(each.plan(), each.read(lines.next(), code.key(each.kind(), each.plan())));
             }
             return heard;
+        } catch (SocketException | SocketTimeoutException dropped) {
+            throw SiteText.WITNESS_FAILS.refusal(witness.address(), PeerLine.reason(dropped));
         } catch (IOException e) {
             throw SiteText.WITNESS_FAILS.refusal(witness.address(), String.valueOf(e.getMessage()));
         }

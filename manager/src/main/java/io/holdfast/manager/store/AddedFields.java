@@ -106,6 +106,7 @@ final class AddedFields {
             Field.of(RecoveryPlan.class, "lineages", "{}"),
             Field.of(Cluster.class, "cpuBaselines", "[]"),
             Field.of(Cluster.class, "homes", "[]"),
+            Field.of(ofFeature("sites.peers.Pairing"), "peerTlsKey", "\"\""),
             Field.of(ofFeature("sites.SitePlan"), "stayOff", "[]"),
             Field.of(Vm.class, "replica", "null"),
             Field.of(Cluster.class, "architecture", "\"X86_64\""),

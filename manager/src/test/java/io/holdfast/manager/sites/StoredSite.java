@@ -2,6 +2,7 @@ package io.holdfast.manager.sites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.MessageLite;
 import io.holdfast.manager.backups.VmDefinition;
 import io.holdfast.manager.sites.peers.Pairing;
 import io.holdfast.manager.sites.peers.PeerSite;
@@ -10,8 +11,11 @@ import io.holdfast.manager.store.SecretBox;
 import io.holdfast.protocol.peersite.Definition;
 import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.peersite.SiteHello;
+import io.holdfast.protocol.peersite.SiteQuestion;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +28,41 @@ public record StoredSite(Ledger ledger, SecretBox box) {
     public SiteWord word(String sealed) throws IOException {
         return SiteWord.parseFrom(
                 Pairing.bytes(peer().pairing().incoming(box, "word").open(sealed)));
+    }
+
+    public String pin() {
+        return peer().pairing().peerTlsKey();
+    }
+
+    /** The next leader finds the peer as 0.3.0 has stored it. */
+    public void forgetPin() throws Exception {
+        ledger.storeAccess(List.of(
+                SiteRecords.PEER.row(peer().name(), peer().with(peer().pairing().pinning("")))));
+    }
+
+    /** The path by which 0.3.0 asks. */
+    public String sealedQuestion() {
+        String sealed = seal("question", SiteQuestion.newBuilder().setNonce("1").build());
+        return "/site-link?pairing=" + peer().pairing().id() + "&question="
+                + URLEncoder.encode(sealed, StandardCharsets.UTF_8);
+    }
+
+    /** What 0.3.0 answers while it has no plans. */
+    public String sealedWord(String question) throws IOException {
+        String nonce = SiteQuestion.parseFrom(
+                        Pairing.bytes(peer().pairing().incoming(box, "question").open(question)))
+                .getNonce();
+        return seal(
+                "word",
+                SiteWord.newBuilder()
+                        .setFormat(1)
+                        .setVersion("0.3.0")
+                        .setNonce(nonce)
+                        .build());
+    }
+
+    private String seal(String purpose, MessageLite message) {
+        return peer().pairing().outgoing(box, purpose).seal(Pairing.text(message.toByteArray()));
     }
 
     public void assertPairedBy(String sealedHello) throws IOException {

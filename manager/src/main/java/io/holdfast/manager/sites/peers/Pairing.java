@@ -2,6 +2,7 @@ package io.holdfast.manager.sites.peers;
 
 import io.holdfast.manager.pki.IssuedCertificate;
 import io.holdfast.manager.pki.OneTimeTls;
+import io.holdfast.manager.sites.tls.TlsKey;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.protocol.peersite.SiteHello;
@@ -23,10 +24,11 @@ import javax.crypto.KeyAgreement;
 
 /**
  * The keys of two sites. A code that a person carries vouches for the first exchange of public keys, and opens nothing
- * afterwards. Consoles change their certificates, so the managers seal their messages themselves.
+ * afterwards. Those keys seal the exchange of the TLS keys, and all messages of a peer on 0.3.0.
  *
  * @param id the same at both sites; it tells nothing about the code
  * @param peerKey empty: the peer has not answered yet
+ * @param peerTlsKey empty: the peer has shown none. Once it is set, the sites tell their state only in TLS
  */
 public record Pairing(
         String id,
@@ -37,7 +39,8 @@ public record Pairing(
         String sealedLinkKey,
         String linkCertificate,
         String peerKey,
-        String peerCertificate) {
+        String peerCertificate,
+        String peerTlsKey) {
     public static final String CODE_FORM = "[0-9a-f]{8}(-[0-9a-f]{8}){3}";
     private static final String CURVE = "X25519";
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -62,6 +65,7 @@ public record Pairing(
                     text(pair.getPublic().getEncoded()),
                     box.seal(link.key()),
                     link.certificate(),
+                    "",
                     "",
                     "");
         } catch (GeneralSecurityException | IOException impossible) {
@@ -94,7 +98,27 @@ public record Pairing(
                 sealedLinkKey,
                 linkCertificate,
                 peer.getPublicKey(),
-                peer.getLinkCertificate());
+                peer.getLinkCertificate(),
+                peerTlsKey);
+    }
+
+    public Pairing pinning(String key) {
+        return new Pairing(
+                id,
+                madeMillis,
+                sealedCode,
+                sealedKey,
+                publicKey,
+                sealedLinkKey,
+                linkCertificate,
+                peerKey,
+                peerCertificate,
+                key);
+    }
+
+    /** Derived, so that a database that is restored from before the upgrade gives the key that the peer has pinned. */
+    public TlsKey tlsKey(SecretBox box) {
+        return new TlsKey(derived(box.open(sealedKey), "tls"));
     }
 
     public SecretBox ofHello(SecretBox box) {
