@@ -64,7 +64,8 @@ async function pair() {
 
 async function replicate() {
   await east.action("addPlan");
-  await east.fill({ "table.name": "shop", "sites.networks": "east=west", "sites.waitSeconds": 10 });
+  await east.fill({ "table.name": "shop", "sites.waitSeconds": 10 });
+  await east.choose(east.field("sites.networks", east.dialog()), "east=west");
   await east.choose(east.field("sites.groupOf", east.dialog(), { number: 1 }), "web");
   await east.submit("ReplicationDialog PUT /recovery-plans/{plan}");
 }

@@ -36,6 +36,9 @@ export function PlanPanel({ plan }: { plan: Plan }) {
         {problems.map(({ text }) => (
           <Alert key={text.en} type="warning" showIcon title={formats.text(text)} />
         ))}
+        {plan.replication.warnings?.map(({ text }) => (
+          <Alert key={text.en} type="info" showIcon title={formats.text(text)} />
+        ))}
         {tasks.length ? <TaskList tasks={tasks} /> : null}
         <Vms plan={plan} />
       </div>

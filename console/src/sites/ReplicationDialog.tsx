@@ -1,14 +1,15 @@
 import { CloseOutlined } from "@ant-design/icons";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { Button, Checkbox, Form, Input, InputNumber, Select, type SelectProps } from "antd";
+import { AutoComplete, Button, Checkbox, Form, Input, InputNumber, Select, type SelectProps } from "antd";
 import { useState } from "react";
 import { client, succeed, unwrap } from "../api/client";
+import { useNetworks } from "../api/hosts";
 import { FormDialog, required } from "../common/FormDialog";
 import { useWords } from "../common/Words";
 import { type DialogOf, loadPlans, type Plan, useSites } from "./sites";
 
 type Kept = "name" | "site" | "groups" | "rpoSeconds" | "witness" | "datastore" | "drillNetwork" | "waitSeconds";
-type Typed = Pick<Plan, Kept | "stayOff"> & { networks?: string; addresses?: string };
+type Typed = Pick<Plan, Kept | "stayOff"> & { networks?: string[]; addresses?: string };
 
 const pairs = (typed = "") =>
   typed
@@ -25,7 +26,7 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
     // A PUT would replace that plan, also one on backups.
     if (!plan && (await loadPlans()).some((other) => other.name === name)) throw new Error(t("sites.taken"));
     const stayOff = rest.stayOff?.filter((vm) => rest.groups.some(({ vms }) => vms.includes(vm)));
-    const body = { ...rest, stayOff, networks: pairs(networks), addresses: pairs(addresses?.toLowerCase()) };
+    const body = { ...rest, stayOff, networks: pairs(networks?.join()), addresses: pairs(addresses?.toLowerCase()) };
     unwrap("recovery plan", await client.PUT("/recovery-plans/{plan}", { params: { path: { plan: name } }, body }));
     return t("sites.saved", { name });
   }
@@ -36,7 +37,7 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
       loading={sites}
       initial={
         plan
-          ? { ...plan, networks: plan.networks.join(", "), addresses: plan.addresses.join(", ") }
+          ? { ...plan, addresses: plan.addresses.join(", ") }
           : { site: names[0], groups: [{ vms: [] }], rpoSeconds: 60, waitSeconds: 300 }
       }
       save={save}
@@ -59,16 +60,39 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
         <Form.Item name="waitSeconds" label={t("sites.waitSeconds")} rules={required}>
           <InputNumber precision={0} />
         </Form.Item>
-        {(["datastore", "drillNetwork", "networks", "addresses"] as const).map((name) => (
-          <Form.Item key={name} name={name} label={t(`sites.${name}`)} extra={t(`sites.${name}Hint`)}>
-            <Input />
-          </Form.Item>
-        ))}
+        <Targets />
+        <Form.Item name="addresses" label={t("sites.addresses")} extra={t("sites.addressesHint")}>
+          <Input />
+        </Form.Item>
       </div>
       <Form.Item name="witness" valuePropName="checked" extra={t("sites.useWitnessHint")}>
         <Checkbox>{t("sites.useWitness")}</Checkbox>
       </Form.Item>
     </FormDialog>
+  );
+}
+
+/** Offers the peer's names. Others can be typed, for a silent or older peer tells none. */
+function Targets() {
+  const { t } = useWords();
+  const chosen = Form.useWatch<string | undefined>("site");
+  const { networks = [], datastores = [] } = useSites().data?.find(({ name }) => name === chosen) ?? {};
+  const offered = { datastore: datastores, drillNetwork: networks };
+  const mapped = Form.useWatch<string[] | undefined>("networks")?.map((pair) => pair.split("=")[0]);
+  const mappings = useNetworks()
+    .filter((here) => !mapped?.includes(here))
+    .flatMap((here) => networks.filter((there) => there !== here).map((there) => ({ value: `${here}=${there}` })));
+  return (
+    <>
+      {(["datastore", "drillNetwork"] as const).map((name) => (
+        <Form.Item key={name} name={name} label={t(`sites.${name}`)} extra={t(`sites.${name}Hint`)}>
+          <AutoComplete options={offered[name].map((value) => ({ value }))} showSearch={{ filterOption: true }} />
+        </Form.Item>
+      ))}
+      <Form.Item name="networks" label={t("sites.networks")} extra={t("sites.networksHint")}>
+        <Select mode="tags" options={mappings} tokenSeparators={[",", "，"]} />
+      </Form.Item>
+    </>
   );
 }
 

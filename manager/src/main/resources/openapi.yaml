@@ -4189,6 +4189,8 @@ components:
         state: {type: string, enum: [pairing, connected, unreachable]}
         witness: {$ref: '#/components/schemas/SiteWitness'}
         version: {type: string, description: 'Of its Holdfast. Empty: not known'}
+        networks: {type: array, items: {type: string}, description: 'The first 200 of its cluster for replicas, as last heard. Release 0.3.0 tells none'}
+        datastores: {type: array, items: {type: string}, description: Likewise}
         heardAt: {type: [string, 'null'], format: date-time}
         problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
         code: {type: string, description: 'Only in the answer to a change without a code, until the sites are paired. It is valid for a day'}
@@ -4234,6 +4236,7 @@ components:
         rpoMet: {type: boolean}
         ageMillis: {type: [integer, 'null'], format: int64, description: 'The highest of its VMs; null: one has no point'}
         problems: {type: array, items: {$ref: '#/components/schemas/Text'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Unused mappings, and replicas without a folder. They raise no alarm'}
         vms: {type: array, items: {$ref: '#/components/schemas/ReplicatedVm'}}
         runs: {type: array, description: 'The latest ten, the newest first', items: {$ref: '#/components/schemas/PlanRun'}}
     ReplicatedVm:
@@ -4296,7 +4299,7 @@ components:
       type: object
       required: [name, repository, groups, datastore, networks, addresses, drillNetwork, waitSeconds]
       properties:
-        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer to a change: names that neither a VM nor a backup has'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Only in the answer to a change: names that neither a VM nor a backup has, or what the check against the peer site has found'}
         name: {type: string}
         repository: {type: string}
         groups: {type: array, description: 'In the order of their start', items: {type: object, required: [vms], properties: {vms: {type: array, items: {type: string}}}}}

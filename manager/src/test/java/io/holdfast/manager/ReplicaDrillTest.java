@@ -50,11 +50,14 @@ class ReplicaDrillTest {
     }
 
     private void drillIn(String network) {
+        // Only a plan that could not be checked names a missing network.
+        sites.cutLink(network.equals("nowhere"));
         sites.a.must(
                 "PUT",
                 "/recovery-plans/shop",
                 "{'site': 'b', 'drillNetwork': '%s', 'groups': [{'vms': ['%s']}, {'vms': ['%s']}]}"
                         .formatted(network, db, web));
+        sites.cutLink(false);
         b.until(
                 "the plan",
                 () -> b.get("/recovery-plans")
@@ -160,6 +163,7 @@ class ReplicaDrillTest {
         drillIn("nowhere");
         assertThat(b.send("POST", DRILL, "{}").toString()).contains("site-no-network");
         drillIn("island");
+        sites.awaitRpo("shop");
     }
 
     @Test

@@ -337,7 +337,9 @@ class ReplicationTest {
     @Test
     void thePrimaryHearsWhyTheStandbyMakesNoReplica() {
         String vm = a.stoppedVm();
+        sites.cutLink(true);
         set(vm, ", 'datastore': 'nowhere'", vm);
+        sites.cutLink(false);
 
         a.until(
                 "the reason",

@@ -63,6 +63,8 @@ class SiteCommandsTest {
         trials.await(PLANS, "/items/0/rpoSeconds", "30");
         trials.type("recovery-plan set shop --site west --group web,old --stay-off old", "30s", "60s");
         trials.type("recovery-plan remove-vm shop old", "old", "west");
+        trials.type("recovery-plan set shop --site west --group web --network Business=x", "shop");
+        trials.type("recovery-plan show shop", "Business=x");
         trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
         trials.type("recovery-plan thaw shop --confirm shop", "shop");
         trials.type("recovery-plan confirm-home shop --confirm shop", "shop");

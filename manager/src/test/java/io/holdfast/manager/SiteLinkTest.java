@@ -66,7 +66,7 @@ class SiteLinkTest {
 
     @Test
     void aPeerOn030IsHeardOnlyUntilItHasShownATlsKey() throws Exception {
-        sites.replicated(a);
+        String vm = sites.replicated(a);
         StoredSite keys = stored(b);
         other.createContext("/", exchange -> {
             String question = exchange.getRequestURI().getQuery().replaceFirst(".*&question=", "");
@@ -81,6 +81,10 @@ class SiteLinkTest {
         askOther();
         await(a, "/version", "0.3.0");
         assertThat(askAsRelease030().getPlansList()).hasSize(1);
+        assertThat(a.must("PUT", "/recovery-plans/" + vm, "{'site': 'b', 'groups': [{'vms': ['" + vm + "']}]}")
+                        .at("/warnings/0/code")
+                        .asText())
+                .isEqualTo("site-unchecked");
 
         // The peer is upgraded. It still has this site's pin, as after a restore of an old database here.
         sites.cutLink(false);

@@ -45,6 +45,7 @@ public record ReplicationView(Session session) {
                 .add("rpo", rpo(plan))
                 .add("failoverProof", word("failover", now.failoverProof()));
         problems(plan).forEach(problem -> details.add("problem", new Cell(problem, Style.BAD)));
+        now.warnings().forEach(warning -> details.add("warning", session.words().text(warning)));
     }
 
     public void vms(Api.PlanReplication now) {

@@ -10,19 +10,23 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.manager.http.Gate;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.services.CarriedServices;
+import io.holdfast.manager.sites.checks.PeerNames;
 import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.protocol.agent.ReceiverStatus;
+import io.holdfast.protocol.peersite.NamesQuestion;
 import io.holdfast.protocol.peersite.PlanWord;
+import io.holdfast.protocol.peersite.SiteNames;
 import io.holdfast.protocol.peersite.SiteQuestion;
 import io.holdfast.protocol.peersite.SiteWord;
 import io.holdfast.protocol.peersite.SwitchOverWord;
 import io.holdfast.protocol.peersite.VmWord;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What this site answers a peer site. */
-record OwnWord(Sites sites, SiteLeases leases, String version) {
+record OwnWord(Sites sites, SiteLeases leases, String version, Predicate<String> isBackupPlan) {
     private static final int SWITCH_OVERS = 3;
 
     SiteWord.Builder to(PeerSite peer, SiteQuestion question) {
@@ -30,6 +34,10 @@ record OwnWord(Sites sites, SiteLeases leases, String version) {
             throw Gate.notLeader(sites.frame().leadership());
         }
         SiteWord.Builder word = SiteWord.newBuilder().setVersion(version);
+        if (question.hasNames()) {
+            return word.setNames(names(peer, question.getNames()));
+        }
+        word.setNames(PeerNames.offer(sites.loop(peer.cluster()).state()));
         // A primary that returns must hear of a recovered VM before its hold ends.
         Set<String> recovering =
                 sites.recovering().stream().map(vm -> Lineage.of(vm.value())).collect(Collectors.toSet());
@@ -68,6 +76,16 @@ record OwnWord(Sites sites, SiteLeases leases, String version) {
         return word;
     }
 
+    private SiteNames.Builder names(PeerSite peer, NamesQuestion asked) {
+        if (sites.plan(asked.getPlanId()) instanceof Plan plan && plan.peer().equals(peer.name())) {
+            return PeerNames.answer(plan.state(), asked);
+        }
+        return PeerNames.answer(sites.loop(peer.cluster()).state(), asked)
+                .setPlanTaken((sites.named(asked.getPlanName()) instanceof Plan other
+                                && !other.id().equals(asked.getPlanId()))
+                        || isBackupPlan.test(asked.getPlanName()));
+    }
+
     private PlanWord.Builder of(Plan plan) {
         PlanWord.Builder word = PlanWord.newBuilder()
                 .setId(plan.id())
@@ -97,6 +115,7 @@ record OwnWord(Sites sites, SiteLeases leases, String version) {
         if (!(entry.vm() instanceof Vm vm)) {
             return sites.recovered(plan, entry) ? word.setDefinition(Twins.RECOVERED) : word;
         }
+        word.setFolder(sites.folder(plan, vm));
         if (sites.sights().ownPoint(vm) instanceof Sights.Point point) {
             word.setPoint(point.id()).setPointWallMillis(point.wallMillis()).setAgeMillis(point.ageMillis());
         }

@@ -12,6 +12,7 @@ import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.sites.peers.Pairing;
 import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.protocol.peersite.SiteNames;
 import io.holdfast.protocol.peersite.SiteWord;
 import io.javalin.http.Context;
 import java.net.URI;
@@ -122,6 +123,8 @@ record PeerRoutes(Sites sites, WitnessLine witnesses) {
     private Api.PeerSite view(PeerSite peer) {
         Sights.Seen<SiteWord> heard = sites.sights().word(peer.name());
         boolean connected = peer.pairing().paired() && sites.sights().fresh(heard);
+        SiteNames names =
+                heard == null ? SiteNames.getDefaultInstance() : heard.value().getNames();
         return new Api.PeerSite()
                 .name(peer.name())
                 .address(peer.address())
@@ -130,6 +133,8 @@ record PeerRoutes(Sites sites, WitnessLine witnesses) {
                 .bytesPerSecond(peer.bytesPerSecond())
                 .state(connected ? "connected" : peer.pairing().paired() ? "unreachable" : "pairing")
                 .version(heard == null ? "" : heard.value().getVersion())
+                .networks(names.getNetworksList())
+                .datastores(names.getDatastoresList())
                 .witness(witnesses.view(peer.name()))
                 .heardAt(
                         heard == null

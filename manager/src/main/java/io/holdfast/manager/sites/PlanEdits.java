@@ -15,10 +15,16 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.checks.CheckText;
+import io.holdfast.manager.sites.checks.PeerNames;
+import io.holdfast.manager.sites.checks.PlanCheck;
 import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.Sharing;
+import io.holdfast.protocol.peersite.NamesQuestion;
+import io.holdfast.protocol.peersite.SiteNames;
+import io.holdfast.protocol.peersite.SiteQuestion;
 import io.holdfast.protocol.peersite.SiteWord;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -35,7 +41,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Sets and removes plans on replicas. That is done at the primary, and the standby follows. */
-record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) implements ReplicaPlans {
+record PlanEdits(Sites sites, PeerLine line, PlanView view, Predicate<String> isBackupPlan) implements ReplicaPlans {
     private static final int USUAL_RPO_SECONDS = 60;
     private static final Duration CONSENT = Duration.ofSeconds(10);
 
@@ -79,18 +85,12 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
         if (isBackupPlan.test(asked.name())) {
             throw SiteText.NAME_TAKEN.refusal(asked.name());
         }
+        // Outside the lock, which a failover needs, for the peer may take seconds.
+        List<Words> warnings = new ArrayList<>(check(sites.records().current().peer(site), asked));
         sites.records().alone(() -> {
             PeerSite peer = sites.records().peer(site);
             Plan before = sites.named(asked.name());
-            if (before != null) {
-                requireChangeable(before);
-            }
-            ClusterLoop loop = before == null
-                    ? sites.frame().directory().vm(asked.vms().getFirst()).loop()
-                    : before.loop();
-            if (before != null && !before.peer().equals(peer.name())) {
-                throw SiteText.FIXED.refusal(before.name(), before.peer());
-            }
+            ClusterLoop loop = clusterFor(peer, asked, before);
             Map<String, Vm> vms = vms(asked, loop, before);
             RecoveryPlan way = asked.knowing(vms.keySet().stream()
                     .collect(
@@ -116,7 +116,59 @@ record PlanEdits(Sites sites, PlanView view, Predicate<String> isBackupPlan) imp
                             Map.of(),
                             stayOff == null ? stillOff(before, way) : stayOff));
         });
-        Answers.json(context, view.of(PlanRoutes.plan(sites, context)));
+        Plan stored = PlanRoutes.plan(sites, context);
+        warnings.addAll(view.warnings(stored));
+        Answers.json(
+                context,
+                view.of(stored).warnings(warnings.stream().map(Words::text).toList()));
+    }
+
+    /** @throws ProblemException the plan can't be changed in this way now */
+    private ClusterLoop clusterFor(PeerSite peer, RecoveryPlan asked, @Nullable Plan before) {
+        if (before == null) {
+            return sites.frame().directory().vm(asked.vms().getFirst()).loop();
+        }
+        requireChangeable(before);
+        if (!before.peer().equals(peer.name())) {
+            throw SiteText.FIXED.refusal(before.name(), before.peer());
+        }
+        return before.loop();
+    }
+
+    /** Gives the warnings, or refuses. */
+    private List<Words> check(PeerSite peer, RecoveryPlan asked) {
+        Plan before = sites.named(asked.name());
+        ClusterLoop loop = clusterFor(peer, asked, before);
+        Collection<Vm> vms = vms(asked, loop, before).values();
+        SiteNames there = names(peer, PeerNames.questions(before == null ? "" : before.id(), asked.name(), vms));
+        return there == null
+                ? List.of(CheckText.UNCHECKED.of(peer.name()))
+                : new PlanCheck(loop.state(), peer.name(), there)
+                        .judge(before == null ? null : before.settings(), asked, vms);
+    }
+
+    /** Asked now, for a script may just have added a network there. Null: the peer is silent, or too old. */
+    private @Nullable SiteNames names(PeerSite peer, List<NamesQuestion> questions) {
+        if (peer.pairing().peerTlsKey().isEmpty()
+                || !sites.sights().fresh(sites.sights().word(peer.name()))) {
+            return null;
+        }
+        SiteNames.Builder all = SiteNames.newBuilder();
+        try {
+            for (NamesQuestion question : questions) {
+                SiteWord word = line.ask(peer, SiteQuestion.newBuilder().setNames(question));
+                if (!word.hasNames()) {
+                    return null;
+                }
+                all.clearNetworks().clearDatastores().mergeFrom(word.getNames());
+            }
+            return all.build();
+        } catch (ProblemException silent) {
+            return null;
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
     }
 
     /** A client that does not know the setting must not clear it. */

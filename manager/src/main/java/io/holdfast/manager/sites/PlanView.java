@@ -6,9 +6,12 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.checks.CheckText;
+import io.holdfast.manager.sites.checks.PlanCheck;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.peersite.SiteWord;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +42,7 @@ record PlanView(Sites sites, SiteLeases leases) {
                         .ageMillis(highest(ages))
                         .problems(
                                 problems(sites, plan).stream().map(Words::text).toList())
+                        .warnings(warnings(plan).stream().map(Words::text).toList())
                         .vms(entries.stream().map(entry -> of(plan, entry)).toList())
                         .runs(sites.records().runs(plan.id()).stream()
                                 .map(run -> of(plan.name(), run))
@@ -85,6 +89,32 @@ record PlanView(Sites sites, SiteLeases leases) {
                         plan.stored().ending() ? SiteText.ENDING.of(plan.name(), plan.peer()) : null)
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /** What may be meant as it is, and so raises no alarm. */
+    List<Words> warnings(Plan plan) {
+        List<Words> warnings = new ArrayList<>();
+        List<String> unused = PlanCheck.unusedMappings(plan.settings(), plan.members());
+        if (plan.home().here() && !unused.isEmpty()) {
+            warnings.add(CheckText.UNUSED_MAPPING.of(CheckText.some(unused)));
+        }
+        // The primary must not choose a folder of the standby: that would decide who has rights there, and use its
+        // quota.
+        List<String> withoutFolder = new ArrayList<>();
+        for (Plan.Entry entry : plan.entries()) {
+            if (entry.vm() instanceof Vm vm && sites.sights().word(plan.peer()) != null) {
+                String own = sites.folder(plan, vm);
+                String theirs = sites.sights().word(plan, entry.lineage()).getFolder();
+                String atPrimary = plan.home().here() ? own : theirs;
+                if (!atPrimary.isEmpty() && (own.isEmpty() || theirs.isEmpty())) {
+                    withoutFolder.add(vm.name() + " (" + atPrimary + ")");
+                }
+            }
+        }
+        if (!withoutFolder.isEmpty()) {
+            warnings.add(CheckText.NO_FOLDER.of(CheckText.some(withoutFolder)));
+        }
+        return warnings;
     }
 
     private static @Nullable Words ofPeer(Sights sights, Plan plan) {

@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.folders.FolderTree;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
@@ -54,6 +55,12 @@ record Sites(Frame frame, SiteRecords records, Sights sights, Definitions defini
                 .filter(plan -> plan.name().equals(name))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Its path; empty: it lies in none. */
+    String folder(Plan plan, Vm vm) {
+        FolderTree tree = frame.folders().current();
+        return tree.find(plan.state(), vm.folder()) == null ? "" : tree.path(vm.folder());
     }
 
     /** @throws ProblemException this site could not start an encrypted VM of the plan */

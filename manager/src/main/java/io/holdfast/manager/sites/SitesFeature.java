@@ -43,7 +43,7 @@ public final class SitesFeature {
         runs.add(TaskKind.SITE_SWITCH_OVER, PlanRun.Kind.SWITCH_OVER, _ -> switchOver(sites));
         runs.add(TaskKind.SITE_FAILOVER, PlanRun.Kind.FAILOVER, options -> new SiteFailover(sites, leases, options));
         PeerLine line = new PeerLine(sites);
-        OwnWord word = new OwnWord(sites, leases, version);
+        OwnWord word = new OwnWord(sites, leases, version, isBackupPlan);
         RpoWatch watch = new RpoWatch(sites);
         readiness.judgeBy(watch::readiness);
         start(
@@ -61,7 +61,7 @@ public final class SitesFeature {
         ReplicaDrills.add(orders, readiness);
         ReplicaRoutes.add(sites, reports);
         frame.serve(List.of(Route.get(PeerLine.PATH, context -> line.answer(context, word))));
-        return new PlanEdits(sites, new PlanView(sites, leases), isBackupPlan);
+        return new PlanEdits(sites, line, new PlanView(sites, leases), isBackupPlan);
     }
 
     private static PlanRuns.Course switchOver(Sites sites) {

@@ -107,7 +107,12 @@ record RecoveryPlanResource(Connection manager) implements Resource {
     @Override
     public void update(Change change) {
         ObjectNode request = ofItsKind(SCHEMA.request(change.planned()));
-        manager.send("PUT", path(change), request.set("groups", change.planned().path(GROUP)));
+        JsonNode stored = manager.send(
+                "PUT", path(change), request.set("groups", change.planned().path(GROUP)));
+        new Api.RecoveryPlan(stored)
+                .warnings()
+                .forEach(warning ->
+                        change.warn("The manager warns", warning.text().en()));
     }
 
     @Override
