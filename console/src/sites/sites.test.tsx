@@ -1,11 +1,13 @@
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { Schemas } from "../api/client";
 import { managerAnswers, press, type } from "../testing/manager";
 import { show } from "../testing/render";
 import { SiteNotice, VmRecovery } from "./Glance";
 import { instantsOf, lossOf, pointOf } from "./points";
 import { RecoveryPage } from "./RecoveryPage";
+
+vi.mock("../api/hosts", async (original) => ({ ...(await original<object>()), useNetworks: () => ["business"] }));
 
 const at = (time: string) => `2026-03-17T${time}Z`;
 const vm = (name: string, ...points: string[]): Schemas["ReplicatedVm"] => ({
@@ -46,7 +48,7 @@ async function showPlan(change: Partial<Schemas["PlanReplication"]>) {
         },
       ],
     },
-    "GET /peer-sites": { items: [{ name: "east", state: "unreachable" }] },
+    "GET /peer-sites": { items: [{ name: "east", state: "unreachable", networks: ["standby"], datastores: ["nfs2"] }] },
   });
   await show(<RecoveryPage />);
   await screen.findByText("shop");
@@ -130,6 +132,19 @@ it("other pages tell of a failover, and of a VM whose replication has never work
   );
   await screen.findByText("shop: failed over to this site");
   expect(screen.getByText("shop: RPO not met").getAttribute("href")).toBe("/disaster-recovery");
+});
+
+it("the plan's dialog offers the names of the peer site", async () => {
+  const writes = await showPlan({ role: "primary" });
+  openPlanMenu();
+  await press("Edit plan");
+  for (const [label, option] of Object.entries({ "Target datastore": "nfs2", "Network mapping": "business=standby" })) {
+    fireEvent.mouseDown(await screen.findByLabelText(label));
+    fireEvent.click(await screen.findByText(option, { selector: ".ant-select-item-option-content" }));
+  }
+  await press("Save");
+  const changed = { ...settings, datastore: "nfs2", networks: [...settings.networks, "business=standby"] };
+  await waitFor(() => expect(writes).toEqual([["PUT /recovery-plans/shop", changed]]));
 });
 
 it("an edit keeps every setting of the plan", async () => {
