@@ -1,8 +1,9 @@
 import { Alert, Checkbox, Form, Input, InputNumber, Select, Table } from "antd";
 import { type ComponentType, type ReactNode, useState } from "react";
-import { client, type Schemas, succeed } from "../api/client";
+import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { FormDialog, required } from "../common/FormDialog";
 import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
 import { pagesOf, useCells } from "./cells";
 import { instantsOf, lossOf, pointOf } from "./points";
 import { type DialogOf, isStandby, type Plan, usePlans, useSites } from "./sites";
@@ -38,7 +39,8 @@ interface OrderProps extends Props {
   isReady?: boolean;
   /** It touches no real service, so nobody must type the plan's name. */
   isHarmless?: boolean;
-  send: (typed: Typed) => Promise<{ error?: unknown; response: Response }>;
+  /** Gives the answer, or the sentence that tells of the success. */
+  send: (typed: Typed) => Promise<{ error?: unknown; response: Response } | string>;
   children: ReactNode;
 }
 
@@ -57,7 +59,11 @@ function Order({ plan: { name }, word, error, isReady = true, isHarmless, send, 
       loading={{ isPending: false, error }}
       isDanger={!isHarmless}
       isReady={isReady && (isHarmless || isConfirmed)}
-      save={async (typed) => t(succeed(word, await send(typed)) ? "actions.begun" : "actions.done", { label, name })}
+      save={async (typed) => {
+        const answer = await send(typed);
+        if (typeof answer === "string") return answer;
+        return t(succeed(word, answer) ? "actions.begun" : "actions.done", { label, name });
+      }}
       onClose={onClose}
     >
       {children}
@@ -259,14 +265,18 @@ export const ConfirmHomeDialog = following(function ConfirmHome(props) {
 
 export const ThawDialog = following(function Thaw(props) {
   const { t } = useWords();
+  const formats = useFormats();
   const { name, site } = props.plan;
   return (
     <Order
       {...props}
       word="thaw"
-      send={({ confirm }) =>
-        client.POST("/site-leases/{lease}/actions/thaw", { params: { path: { lease: name } }, body: { confirm } })
-      }
+      send={async ({ confirm }) => {
+        const request = { params: { path: { lease: name } }, body: { confirm } };
+        return formats.text(
+          unwrap("thaw", await client.POST("/site-leases/{lease}/actions/thaw", request)).result.text,
+        );
+      }}
     >
       <Alert type="error" showIcon title={t("sites.thawMeans", { site })} />
     </Order>

@@ -3306,7 +3306,7 @@ paths:
             schema: {type: object, required: [confirm], properties: {confirm: {type: string, description: As in the path}}}
             example: {confirm: shop}
       responses:
-        '204': {description: Done}
+        '200': {description: Says whether any guest was frozen, content: {application/json: {schema: {type: object, required: [result], properties: {result: {$ref: '#/components/schemas/Text'}}}}}}
         default: {$ref: '#/components/responses/Problem'}
   /recovery-reports:
     get:
@@ -4966,6 +4966,7 @@ components:
         cancellable: {type: boolean}
         failure: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}], description: 'Why it has not succeeded. While it is under way: why the last try has failed'}
         warning: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}], description: What a person must know although it has succeeded}
+        result: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}], description: 'Of the recovery of a replica: which point it has taken'}
         startedAt: {type: string, format: date-time}
         endedAt: {type: [string, 'null'], format: date-time}
     TaskSubject:

@@ -18,6 +18,7 @@ import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.sites.SiteRequest;
+import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.Volume;
@@ -161,7 +162,7 @@ class ReplicaTest {
     void aSettledReplicaHasOnlyTheDisksOfItsPointAndKeepsTheOlderOnes() {
         site.done(new SiteRequest.Reshape(
                 site.vm().withDisks(List.of(site.vm().disks().getFirst(), site.disk("d1")))));
-        site.settleSays += " holdfast-k1@1699996400000@d0 holdfast-cut";
+        site.settleSays += " holdfast-k1@1699996400000@d0 holdfast-cut fell-back";
         site.failOver("");
         assertThat(site.refusal(new Request.StartVm(VM))).contains("REJECT_REPLICA");
         assertThat(site.until(Replica.Role.PRIMARY)).isLessThan(1500);
@@ -174,6 +175,7 @@ class ReplicaTest {
         assertThat(world.state.snapshots().values())
                 .extracting(Snapshot::name)
                 .containsExactly("point-20231114-211320");
+        assertThat(world.database.timeline).anyMatch(line -> line.message() == Message.REPLICA_POINT_LOST);
         assertThat(world.state.volumes().get(new VolumeId(Replica.JOURNAL)).stage())
                 .isEqualTo(Volume.Stage.DELETING);
     }

@@ -161,7 +161,9 @@ class ReplicaRecoveryTest {
     void aTimeToTheSecondFindsThePointOfThatSecond() {
         String vm = sites.replicated(a);
         String before = keepPoint(vm).replaceFirst("\\.\\d+Z", "Z");
+        String point = replica(b, vm).at("/points/0").asText();
         assertThat(recover(b, vm, before + ", 'newName': 'monday'")).isEqualTo("done");
+        assertThat(b.get("/tasks").findValues("result").toString()).contains("its point of " + point);
     }
 
     @Test

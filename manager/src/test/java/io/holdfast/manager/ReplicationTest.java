@@ -7,7 +7,6 @@ import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.protocol.agent.StartVm;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -193,8 +192,8 @@ class ReplicationTest {
     @Test
     void anHourlyPointHasTheSettingsAndDisksOfItsHourAlsoAtTheSecondTry() {
         String vm = sites.replicated(a);
-        hosts.keepPoints();
-        String more = ", 'withoutProof': true, 'before': '" + Instant.ofEpochMilli(a.agents.clock.wallMillis()) + "'";
+        String asShown = keepPoint(vm, 0).replaceFirst("\\.\\d+Z", "Z");
+        String more = ", 'withoutProof': true, 'before': '" + asShown + "'";
         a.finish("POST", "/vms/" + vm + "/actions/stop", "{}");
         a.must("PATCH", "/vms/" + vm, "{'cpuCores': 2}");
         a.must("POST", "/vms/" + vm + "/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");

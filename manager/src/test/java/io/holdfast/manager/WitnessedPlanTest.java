@@ -192,14 +192,15 @@ class WitnessedPlanTest {
     void aThawKeepsThePlanWhichYieldsToAFailoverThatOnlyTheWitnessTellsOf() {
         guard();
         sites.cutLink(true);
-        assertThat(thaw(plan).status()).isEqualTo(204);
+        assertThat(thaw(plan).body().toString()).contains("No host reports a frozen guest");
         a.until("the thaw", () -> lease().getVmIdsCount() == 0);
+        assertThat(thaw(plan).body().toString()).contains("Nothing was thawed");
         sites.cutLink(false);
         a.until("the lease's return", () -> lease().getVmIdsCount() == 1);
         await(a, "failoverProof", "witness");
 
         sites.cutLink(true);
-        assertThat(thaw(plan).status()).isEqualTo(204);
+        assertThat(thaw(plan).status()).isEqualTo(200);
         String task = failOver();
         b.until("the revocation", () -> !grants(false));
         assertThat(thaw(plan).code()).isEqualTo("site-taking-over");
@@ -220,7 +221,7 @@ class WitnessedPlanTest {
         a.until("the alarm", () -> a.get("/alarms").toString().contains("under the site lease " + id));
         assertThat(a.send("DELETE", "/peer-sites/b/witness", "").code()).isEqualTo("site-unknown-lease");
         assertThat(thaw("other").status()).isEqualTo(404);
-        assertThat(thaw(id).status()).isEqualTo(204);
+        assertThat(thaw(id).status()).isEqualTo(200);
         a.until("the thaw", () -> lease().getVmIdsCount() == 0);
         assertThat(a.send("DELETE", "/peer-sites/b/witness", "").status()).isEqualTo(204);
     }

@@ -112,7 +112,7 @@ final class Replica {
                 "point {} {}; the replica goes back to its last kept one",
                 next.getPoint().getId(),
                 why);
-        next.clearPending().clearWhole().clearDisks().clearPoint();
+        next.clearPending().clearWhole().clearDisks().clearPoint().setFellBack(true);
         if (next.getKeptCount() > 0) {
             ReplicaPoint last = next.getKeptList().getLast().getPoint();
             next.setPoint(last.toBuilder().clearTag().clearHolders()).setCutWallMillis(last.getCutWallMillis());
@@ -344,7 +344,7 @@ final class Replica {
         requireOwnId(told.getId());
         // A point that is acknowledged must be able to start.
         requireRoom(growth.bytes(), false);
-        JournalRecord.Builder next = fromSender().setWhole(true);
+        JournalRecord.Builder next = fromSender().setWhole(true).clearFellBack();
         next.setCutWallMillis(cutMillis(made)).clearDisks().addAllDisks(made.getDisksList());
         next.setPoint(ReplicaPoint.newBuilder()
                 .setId(told.getId())
@@ -443,7 +443,7 @@ final class Replica {
             ReplicaPoint old = each.getPoint();
             detail.add(old.getTag() + "@" + old.getCutWallMillis() + "@" + disksOf(old));
         }
-        return detail.toString();
+        return (record().getFellBack() ? detail.add("fell-back") : detail).toString();
     }
 
     /** A flood of writes must not stand in the way of the points before it. */

@@ -28,6 +28,7 @@ class ReplicaTest {
     private long now = HOUR;
     private int acknowledged;
     private long toldMillis;
+    private boolean fellBack;
 
     @Test
     void afterAPowerCutAtAnyStepItStartsFromAWholePointThatIsNoOlderThanTheAcknowledgedOne() throws IOException {
@@ -195,6 +196,7 @@ class ReplicaTest {
         withKeptAndPendingPoint().applyPending();
         disks.spareBytes = -1;
         assertThat(settle("1")).isOne();
+        assertThat(fellBack).isTrue();
     }
 
     @Test
@@ -202,6 +204,7 @@ class ReplicaTest {
         withKeptAndPendingPoint();
         disks.spareBytes = 0;
         assertThat(settle("")).isEqualTo(2);
+        assertThat(fellBack).isFalse();
     }
 
     @Test
@@ -286,12 +289,14 @@ class ReplicaTest {
         List<String> words =
                 List.of(new Replica(disks, work, () -> now).settle(work).split(" "));
         int point = Integer.parseInt(words.get(1));
+        fellBack = words.contains("fell-back");
         for (String disk : disks.names.keySet()) {
             assertThat(disks.device(disk).pages.get(0L))
                     .isEqualTo(MemoryDisks.page(point).array());
             assertThat(disks.device(disk).snapshots)
                     .containsOnlyKeys(words.stream()
                             .skip(5)
+                            .filter(word -> word.contains("@"))
                             .map(kept -> kept.replaceFirst("@.*", ""))
                             .toList());
         }

@@ -172,6 +172,7 @@ public final class TaskCommands implements Runnable {
     private static String news(Session session, Api.Task task) {
         return Stream.of(
                         step(session, task),
+                        session.words().text(task.result()),
                         session.words().text(task.failure()),
                         session.words().text(task.warning()))
                 .filter(text -> !text.isEmpty())

@@ -436,11 +436,14 @@ public final class RecoveryPlanCommands implements Runnable {
             @Option(names = "--confirm", required = true, paramLabel = "NAME", description = ONCE_MORE)
                     String confirm) {
         Session session = root.session();
-        session.api()
+        String answer = session.api()
                 .post(
                         ApiClient.path("site-leases", name, "actions", "thaw"),
                         new Api.ThawGuestsRequest().confirm(confirm).json());
-        return session.removed("replication.thawed", name);
+        return session.show(
+                answer,
+                Api.ThawGuestsAnswer::new,
+                its -> session.terminal().line(session.words().text(its.result())));
     }
 
     /** Refuses the options of the other kind of plan. The manager refuses an unknown name by either route. */

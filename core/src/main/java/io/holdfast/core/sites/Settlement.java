@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * What a run that has settled a replica tells in its detail (ReplicaWork in replication.proto).
  *
  * @param disks the ids of those that the point has
+ * @param fellBack the newest point was given up
  */
-public record Settlement(Replica.Point point, List<String> disks, List<Kept> kept) {
+public record Settlement(Replica.Point point, List<String> disks, List<Kept> kept, boolean fellBack) {
     private static final String MILLIS = "[0-9]{1,18}";
 
     /** An older point, as a snapshot in these disks. */
@@ -43,7 +44,8 @@ public record Settlement(Replica.Point point, List<String> disks, List<Kept> kep
         return new Settlement(
                 new Replica.Point(words[1], Long.parseLong(words[2]), part(words[3])),
                 List.of(words[4].split(",", -1)),
-                kept);
+                kept,
+                detail.endsWith(" fell-back"));
     }
 
     private static String part(String word) {

@@ -224,6 +224,10 @@ public enum Message implements Wording {
             "{1} has confirmed that the peer site has not taken recovery plan {0} over.",
             "{1} 已确认对端站点未接管恢复计划 {0}。"),
     REPLICA_SETTLED("The disks of {0} hold a whole point. It may start at this site.", "{0} 的磁盘已处于完整的恢复点，可以在本站点启动。"),
+    REPLICA_POINT_LOST(
+            WARNING,
+            "The newest point of {0} was given up, because its datastore is full or its journal is damaged.",
+            "由于数据存储已满或日志损坏，已放弃 {0} 的最新恢复点。"),
     REPLICA_RECOVERED(WARNING, "Replica {0} has become the ordinary VM {1}.", "容灾副本 {0} 已恢复为普通虚拟机 {1}。"),
     REPLICA_SURRENDERED(
             WARNING, "The peer site has recovered {0}, so it is a replica here.", "对端站点已恢复 {0}，因此它在本站点成为容灾副本。"),

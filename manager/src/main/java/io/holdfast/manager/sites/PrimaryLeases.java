@@ -142,6 +142,15 @@ final class PrimaryLeases {
                 .toList();
     }
 
+    long frozenOf(String plan) {
+        return hosts.keySet().stream()
+                .flatMap(this::statuses)
+                .filter(status -> status.getPlan().equals(plan))
+                .flatMap(status -> status.getFrozenVmIdsList().stream())
+                .distinct()
+                .count();
+    }
+
     void learn(HostId host, List<SiteLeaseStatus> statuses, long askedNanos) {
         hosts.put(host, new Sights.Seen<>(statuses, askedNanos));
     }

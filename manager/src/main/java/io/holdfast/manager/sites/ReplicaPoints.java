@@ -195,7 +195,17 @@ public final class ReplicaPoints {
                         "", points.getLast().wallMillis(), points.getLast().lostMillis(), List.of());
     }
 
-    static PlanRun.@Nullable Point lastUpTo(List<PlanRun.Point> points, long wallMillis) {
+    /** Points are shown to the second, so such a time means the first point of that second. */
+    static long meant(List<PlanRun.Point> points, long typedMillis) {
+        return points.stream()
+                .mapToLong(PlanRun.Point::wallMillis)
+                .filter(at -> at - at % 1000 == typedMillis)
+                .min()
+                .orElse(typedMillis);
+    }
+
+    static PlanRun.@Nullable Point lastUpTo(List<PlanRun.Point> points, long typedMillis) {
+        long wallMillis = meant(points, typedMillis);
         return points.reversed().stream()
                 .filter(point -> point.wallMillis() <= wallMillis)
                 .findFirst()

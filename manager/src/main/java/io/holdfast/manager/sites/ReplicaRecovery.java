@@ -20,6 +20,7 @@ import io.holdfast.manager.backups.VmDefinition;
 import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.store.SecretBox;
@@ -69,11 +70,11 @@ final class ReplicaRecovery {
                     TaskKind.REPLICA_RECOVERY,
                     Task.Subject.of(vm),
                     "",
-                    references(Step.ORDERED, null).toArray());
+                    references(Step.ORDERED, null, 0).toArray());
         }
 
-        private List<String> references(Step step, @Nullable Words warning) {
-            return Stream.of(step, beforeMillis, newName, withoutProof, start, SiteText.told(warning))
+        private List<String> references(Step step, @Nullable Words warning, long pointMillis) {
+            return Stream.of(step, beforeMillis, newName, withoutProof, start, pointMillis, SiteText.told(warning))
                     .map(String::valueOf)
                     .toList();
         }
@@ -191,8 +192,9 @@ final class ReplicaRecovery {
         return sites.frame().workers().nanos() - sinceNanos > span.toNanos();
     }
 
-    private void advance(Step next, @Nullable Words warning, List<Request> requests) {
-        tasks.advance(task, order.references(next, warning), "RecoverReplica", _ -> requests);
+    private void advance(Step next, Vm vm, @Nullable Words warning, List<Request> requests) {
+        long pointMillis = vm.part().settled() instanceof Replica.Point point ? point.cutWallMillis() : 0;
+        tasks.advance(task, order.references(next, warning, pointMillis), "RecoverReplica", _ -> requests);
         sinceNanos = sites.frame().workers().nanos();
     }
 
@@ -211,7 +213,7 @@ final class ReplicaRecovery {
                 if (points != null) {
                     points.noteLeaving(List.of(vm));
                 }
-                advance(Step.SETTLING, null, List.of(recover));
+                advance(Step.SETTLING, vm, null, List.of(recover));
             });
         }
         return Progress.running(SiteText.SETTLING.of());
@@ -219,12 +221,7 @@ final class ReplicaRecovery {
 
     /** With an instant it is never just "the newest", for one may have followed that is infected. */
     private String point(Vm vm) {
-        // The console shows points to the second, so such a time means the first point of that second.
-        long upTo = ReplicaPoints.known(sites, vm).stream()
-                .mapToLong(PlanRun.Point::wallMillis)
-                .filter(at -> at - at % 1000 == order.beforeMillis())
-                .min()
-                .orElse(order.beforeMillis());
+        long upTo = ReplicaPoints.meant(ReplicaPoints.known(sites, vm), order.beforeMillis());
         if (order.beforeMillis() == 0
                 || (vm.part().settled() instanceof Replica.Point its && its.cutWallMillis() <= upTo)) {
             return "";
@@ -299,7 +296,7 @@ final class ReplicaRecovery {
                 if (order.newName().isEmpty()) {
                     requests.addAll(new Inheritance(state, definition, wanted, true).requests());
                 }
-                advance(Step.RELEASED, null, requests);
+                advance(Step.RELEASED, vm, null, requests);
                 return;
             } catch (ProblemException refused) {
                 if (PlanStart.passes(refused)) {
@@ -308,7 +305,7 @@ final class ReplicaRecovery {
                 warning = Words.of(refused);
             }
         }
-        advance(Step.RELEASED, warning, List.of(releaseAs(vm)));
+        advance(Step.RELEASED, vm, warning, List.of(releaseAs(vm)));
     }
 
     private Request releaseAs(Vm vm) {
@@ -359,7 +356,13 @@ final class ReplicaRecovery {
 
     private Progress start(State state, Vm vm) {
         if (!order.start() || VmView.runs(state, vm)) {
-            return Progress.DONE.noting(SiteText.heard(task.references().getLast()));
+            Words result = Texts.instant(Long.parseLong(task.references().get(5))) instanceof String instant
+                    ? SiteText.FROM_POINT.of(instant)
+                    : SiteText.FROM_DISKS.of();
+            return Progress.running(result)
+                    .endedAs(
+                            Progress.Stage.DONE,
+                            SiteText.heard(task.references().getLast()));
         }
         if (waited(START)) {
             throw SiteText.NOT_STARTED.refusal(START.toSeconds());

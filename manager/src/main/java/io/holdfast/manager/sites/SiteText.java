@@ -170,6 +170,8 @@ enum SiteText {
     STANDBY_ALONE(
             "{0} does not answer. If it is lost, fail over first. After a forced removal, the replicas can only be recovered one by one.",
             "{0} 没有应答。如果它已丢失，请先执行故障切换。强制移除之后，只能逐台恢复容灾副本。"),
+    FROM_POINT("It has the data of its point of {0}.", "其数据来自 {0} 的恢复点。"),
+    FROM_DISKS("It has its disks as they were.", "其磁盘保持原状。"),
     STARTING_VM("Starting {0}", "正在启动 {0}"),
     NOT_RECOVERED(
             "{0} stays a replica: {1}. Mend that, choose another point, or name no time.",
@@ -177,6 +179,14 @@ enum SiteText {
     NO_LEASE(
             "No site lease is named {0}. Name a plan of this primary site, or the id that the alarm shows.",
             "没有名为 {0} 的站点租约。请指定本主站点的计划，或告警中显示的标识。"),
+    THAWED(
+            "The frozen guests of {0} ({1}) go on without their site lease. Nobody must fail over until the sites talk again.",
+            "{0} 被冻结的客户机（{1} 台）将在没有站点租约的情况下继续运行。两个站点恢复通信之前，切勿执行故障切换。"),
+    NONE_FROZEN(
+            "No host reports a frozen guest of {0}. Its site lease is off until standby and witness answer. Nobody must fail over meanwhile.",
+            "没有主机报告 {0} 有被冻结的客户机。在备站点和站点见证都应答之前，其站点租约暂停，期间切勿执行故障切换。"),
+    NOT_LEASED(
+            "Nothing was thawed: no guest of {0} is frozen, or under a site lease.", "未解冻任何客户机：{0} 没有被冻结或受站点租约约束的客户机。"),
     TAKEN_OVER(
             "{0} has taken these VMs over. Use them there, and power them off here.",
             "{0} 已接管这些虚拟机。请在那里使用它们，并将本站点的虚拟机断电。"),

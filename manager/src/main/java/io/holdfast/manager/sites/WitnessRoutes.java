@@ -6,6 +6,7 @@ import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.peers.PeerWitness;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.site.LeaseWire;
@@ -82,15 +83,27 @@ record WitnessRoutes(Sites sites, SiteLeases leases) {
         RecoveryPlanJson.require(fields.text("confirm").equals(name), "confirm", name);
         fields.end();
         sites.records().current();
+        Words result;
         if (sites.named(name) instanceof Plan plan) {
+            result =
+                    thawed(name, plan.id(), !leases.primary.pledge(plan).bound().isEmpty());
             thawPlan(plan);
         } else if (leases.primary.unknown().get(name) instanceof Long home) {
             sites.records().peers().forEach(peer -> leases.requireNoFailover(peer.name(), name, home));
+            result = thawed(name, name, true);
             leases.primary.release(name, Pledge.none(home));
         } else {
             throw SiteText.refusalWith(404, SiteText.NO_LEASE.of(name));
         }
-        context.status(204);
+        Answers.json(context, new Api.ThawGuestsAnswer().result(result.text()));
+    }
+
+    /** It is never refused for want of frozen guests: they may be about to freeze, or their host may be silent. */
+    private Words thawed(String name, String plan, boolean bound) {
+        long frozen = leases.primary.frozenOf(plan);
+        return frozen > 0
+                ? SiteText.THAWED.of(name, frozen)
+                : (bound ? SiteText.NONE_FROZEN : SiteText.NOT_LEASED).of(name);
     }
 
     private void thawPlan(Plan plan) {

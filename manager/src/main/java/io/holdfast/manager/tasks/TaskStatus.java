@@ -51,6 +51,7 @@ public record TaskStatus(Task task, Progress progress) {
                 .cancellable(cancellable())
                 .failure(text(done ? null : progress.note()))
                 .warning(text(done ? progress.note() : null))
+                .result(text(done && task.kind() == TaskKind.REPLICA_RECOVERY ? progress.step() : null))
                 .startedAt(Texts.instant(task.startedMillis()))
                 .endedAt(Texts.instant(task.endedMillis()));
     }

@@ -64,6 +64,9 @@ public final class Settling {
         told.kept().forEach(kept -> keep(turn, vm, kept));
         turn.put(vm.withDisks(whole).withReplica(vm.part().settledOn(told.point())));
         turn.tell(Message.REPLICA_SETTLED, About.of(vm.id()), vm.name());
+        if (told.fellBack()) {
+            turn.tell(Message.REPLICA_POINT_LOST, About.of(vm.id()), vm.name());
+        }
         for (Disk disk : vm.disks()) {
             if (!Replica.isJournal(disk) && !whole.contains(disk)) {
                 turn.tell(
