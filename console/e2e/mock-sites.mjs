@@ -24,6 +24,7 @@ const vm = (name, ageMillis, more) => ({
   pointAt: ago(ageMillis),
   ageMillis,
   backlogBytes: 300 << 10,
+  verifiedAt: ago(40 * hourMillis),
   sentBytes: 0,
   comparedBytes: 0,
   points: [3, 2, 1].map((hours) => ago(hours * hourMillis + ageMillis)),

@@ -97,6 +97,13 @@ async function replica() {
   await west.open("/disaster-recovery");
 }
 
+async function verify() {
+  await east.action("verify", east.plan);
+  await east.press("siteActions POST /recovery-plans/{plan}/actions/verify", east.agree);
+  await west.manager.until("/recovery-plans", ({ items }) => items[0].replication.vms[0].verifiedAt);
+  assert.equal((await east.manager.get("/recovery-plans")).items[0].replication.vms[0].differedAt, null);
+}
+
 async function drill() {
   await west.action("drill", west.plan);
   await west.fill({ "sites.keep": 10 });
@@ -171,6 +178,7 @@ try {
     witness,
     thaw,
     replica,
+    verify,
     drill,
     switchOver,
     confirmHome,

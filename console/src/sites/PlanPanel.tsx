@@ -5,7 +5,7 @@ import { VmLink } from "../common/links";
 import { Lines, Lit, Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import { isActive } from "../model/tasks";
+import { isActive, type Task } from "../model/tasks";
 import { TaskList } from "../tasks/TaskList";
 import { pagesOf, useCells } from "./cells";
 import { planActions } from "./siteActions";
@@ -17,7 +17,9 @@ export function PlanPanel({ plan }: { plan: Plan }) {
   const formats = useFormats();
   const cells = useCells();
   const { role, rpoMet, ageMillis, failoverProof, startsHeld, problems, runs } = plan.replication;
-  const tasks = useLive().tasks.filter((task) => isActive(task) && runs.some((run) => run.task === task.id));
+  const isOwn = ({ id, kind, subject }: Task) =>
+    runs.some((run) => run.task === id) || (kind === "replica-verification" && subject.name === plan.name);
+  const tasks = useLive().tasks.filter((task) => isActive(task) && isOwn(task));
   const rpo = t(ageMillis === null ? "sites.rpoNoPoint" : rpoMet ? "sites.rpoMet" : "sites.rpoMissed", {
     seconds: plan.rpoSeconds,
     age: cells.span(ageMillis),
@@ -79,6 +81,18 @@ function Vms({ plan }: { plan: Plan }) {
         },
         { title: t("sites.newest"), width: 200, render: (_, { pointAt }) => cells.time(pointAt) },
         { title: t("sites.age"), width: 120, render: (_, { ageMillis }) => cells.span(ageMillis) },
+        {
+          title: t("sites.verified"),
+          className: "wrap",
+          render: (_, { verifiedAt, differedAt }) => (
+            <>
+              {verifiedAt ? cells.time(verifiedAt) : t("sites.neverVerified")}
+              {differedAt ? (
+                <span className="cell-note">{t("sites.differed", { time: cells.time(differedAt) })}</span>
+              ) : null}
+            </>
+          ),
+        },
         {
           title: t("sites.backlog"),
           width: 90,

@@ -25,8 +25,8 @@ export const named = (key: string, group: string) =>
 
 const asks =
   (key: string) =>
-  ([site]: readonly Site[], { t }: Words) => ({
-    title: t(`sites.${key}Ask`, { name: site?.name }),
+  ([thing]: readonly { name: string }[], { t }: Words) => ({
+    title: t(`sites.${key}Ask`, { name: thing?.name }),
     consequences: t(`sites.${key}Means`),
   });
 
@@ -51,9 +51,11 @@ export const siteActions: Action<Site>[] = [
   },
 ];
 
+const atPrimary = (plan: Plan, { t }: Words) => (isStandby(plan) ? t("sites.atPrimary") : null);
+
 export const editPlan: Action<Plan> = {
   ...named("editPlan", "change"),
-  whyNot: (plan, { t }) => (isStandby(plan) ? t("sites.atPrimary") : null),
+  whyNot: atPrimary,
   Dialog: ReplicationDialog,
 };
 
@@ -80,6 +82,17 @@ export const planActions: Action<Plan>[] = [
   { ...named("drill", "run"), role: "operator", isPrimary: isStandby, whyNot: atStandby, Dialog: DrillDialog },
   { ...named("switchOver", "run"), isPrimary: () => true, Dialog: SwitchOverDialog },
   { ...named("failover", "run"), isDanger: true, isPrimary: isStandby, whyNot: atStandby, Dialog: FailoverDialog },
+  {
+    ...named("verify", "run"),
+    role: "operator",
+    whyNot: atPrimary,
+    ask: asks("verify"),
+    run: async ({ name }) =>
+      succeed(
+        "verification",
+        await client.POST("/recovery-plans/{plan}/actions/verify", { params: { path: { plan: name } }, body: {} }),
+      ),
+  },
   { ...named("retry", "run"), isShown: hasFailedHere, Dialog: RetryDialog },
   { ...named("thaw", "run"), isShown: isUnderLease, Dialog: ThawDialog },
   editPlan,

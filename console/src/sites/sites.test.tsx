@@ -116,6 +116,17 @@ it("a replica without a plan is recovered from the chosen point, as a new VM", a
   );
 });
 
+it("a plan tells which points may be wrong, and its primary site verifies it", async () => {
+  const vms = [{ ...db, verifiedAt: at("08:00:00"), differedAt: at("08:00:00") }, web];
+  const writes = await showPlan({ role: "primary", vms });
+  expect(screen.getByText(/may be wrong/).closest("tr")?.textContent).toContain("db");
+  expect(screen.getByText("Never").closest("tr")?.textContent).toContain("web");
+  openPlanMenu();
+  await press("Verify replicas");
+  fireEvent.click(within(await screen.findByRole("dialog")).getByText("Verify replicas"));
+  await waitFor(() => expect(writes).toEqual([["POST /recovery-plans/shop/actions/verify", {}]]));
+});
+
 it("the report of a removed plan names who ordered the run", async () => {
   await showPlan({});
   expect((await screen.findByText("gone")).closest("tr")?.textContent).toContain("ana");

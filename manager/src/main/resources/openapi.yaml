@@ -3246,6 +3246,22 @@ paths:
       responses:
         '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/verify:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: verifyReplicas
+      x-role: operator
+      summary: At the primary site, compare replicas with their sources, and mend them. The task's warning tells what differed.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, properties: {vms: {type: array, items: {type: string}, description: 'Their names. None: all of the plan'}}}
+            example: {vms: [db1]}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /recovery-plans/{plan}/actions/switch-over:
     parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
     post:
@@ -4250,6 +4266,8 @@ components:
         pointAt: {type: [string, 'null'], format: date-time, description: Of the newest point}
         ageMillis: {type: [integer, 'null'], format: int64, description: 'What a failover would lose now; null: there is no point'}
         backlogBytes: {type: integer, format: int64}
+        verifiedAt: {type: [string, 'null'], format: date-time, description: 'When a verification last got to its end; null: none has since the plan moved'}
+        differedAt: {type: [string, 'null'], format: date-time, description: 'When one last found or mended a difference. Earlier points may be wrong'}
         sentBytes: {type: integer, format: int64, description: 'By its present host, since the start of that agent'}
         comparedBytes: {type: integer, format: int64, description: Likewise}
         points: {type: array, description: 'The hourly ones, the oldest first. A primary site tells only those of a VM that is still a replica, with its newest', items: {type: string, format: date-time}}

@@ -48,14 +48,22 @@ final class Operator {
         throw new LabException("a command has succeeded that must be refused with '" + words + "'");
     }
 
+    /** At one of two sites. The command must end with this exit code. */
+    static String typeAtSite(LabSite site, String command, int exitCode) {
+        return run("https://127.0.0.1:" + Pipe.door(site::connect), site.key(), exitCode, command);
+    }
+
     private static String typeAt(String server, String command, String... more) {
+        return run("http://" + server, RootKey.value(), 0, command, more);
+    }
+
+    private static String run(String server, String token, int exitCode, String command, String... more) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        Map<String, String> environment =
-                Map.of("HOLDFAST_SERVER", "http://" + server, "HOLDFAST_TOKEN", RootKey.value());
+        Map<String, String> environment = Map.of("HOLDFAST_SERVER", server, "HOLDFAST_TOKEN", token);
         String[] words = Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(more))
                 .toArray(String[]::new);
-        if (Main.run(Terminal.plain(out), out, name -> environment.getOrDefault(name, ""), words) != 0) {
+        if (Main.run(Terminal.plain(out), out, name -> environment.getOrDefault(name, ""), words) != exitCode) {
             throw new LabException(
                     "holdfast " + String.join(" ", words) + ": " + said.toString(StandardCharsets.UTF_8));
         }

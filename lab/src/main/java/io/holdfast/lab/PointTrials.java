@@ -4,6 +4,7 @@ import static io.holdfast.lab.SanTrials.require;
 import static io.holdfast.lab.SitesOracle.now;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.cli.client.ExitCode;
 import io.holdfast.lab.SitesOracle.Boot;
 import java.nio.file.Path;
 import java.util.List;
@@ -196,6 +197,29 @@ final class PointTrials {
                 () -> ProcessTable.openFiles(qemu).stream().anyMatch(file -> file.contains("/cut-spool"));
         Waiting.until(() -> !cutting.getAsBoolean(), 20, LabSite.LIMIT_MILLIS, () -> "a cut does not end");
         Waiting.until(cutting, 3, 60_000, () -> "no cut begins");
+    }
+
+    /** The block lies behind the guest's program, in its cluster. No point rewrites it. */
+    void wrongReplica() {
+        SitePlan plan = lab.plan(false);
+        ReplicaFiles files = new ReplicaFiles(plan);
+        int offset = 8 * NumberedGuest.BLOCK_BYTES;
+        String command = "recovery-plan verify " + plan.guest().name();
+        files.spoil(offset);
+        long begun = now();
+        String said = Operator.typeAtSite(plan.primary(), command, ExitCode.NOT_WELL);
+        figures.note("millis", now() - begun);
+        require(said.contains(": 4 KiB of ") && said.contains("byte " + offset), "the block is not told: " + said);
+        files.requireZeros(offset);
+        sites.until(() -> sites.both().stream().allMatch(PointTrials::differed), () -> "a site has no alarm");
+        Operator.typeAtSite(plan.primary(), command, ExitCode.OK);
+        sites.until(() -> sites.both().stream().noneMatch(PointTrials::differed), () -> "the alarm does not end");
+        plan.provePoint();
+        plan.requireNoCompare(figures);
+    }
+
+    private static boolean differed(LabSite site) {
+        return site.alarms().stream().anyMatch(alarm -> alarm.startsWith("alarm-replica-differed"));
     }
 
     /** Slow reads stretch the cut, so that the pause surely begins within it. */

@@ -21,6 +21,11 @@ final class ReplicaFiles {
 
     private static final long SURELY_APPLIED_MILLIS = 20_000;
 
+    private static final String SPOIL = """
+            cluster=$(qemu-img map -U "$1" | awk '$1 == "0" { print $3 }')
+            printf x | dd of="$1" bs=1 seek=$((${cluster:?} + $2)) conv=nocreat,notrunc,fsync
+            """;
+
     private final SitePlan plan;
     private final List<Path> disks = new ArrayList<>();
 
@@ -97,6 +102,21 @@ final class ReplicaFiles {
         boolean torn = read().filter(oracle::whole).isEmpty();
         SiteLinks.mend();
         return torn;
+    }
+
+    /** Changes a byte in the first cluster of the first disk, as a faulty storage would: past the tables of QCOW2. */
+    void spoil(int offset) {
+        Shell.run("sh", "-ec", SPOIL, "sh", disks.getFirst().toString(), String.valueOf(offset));
+    }
+
+    /** In that block of the first disk. */
+    void requireZeros(int offset) {
+        Shell.run(
+                "qemu-io",
+                "-rU",
+                "-c",
+                "read -P 0 " + offset + " 4k",
+                disks.getFirst().toString());
     }
 
     private long changed() {

@@ -34,6 +34,7 @@ record ReplicationCase(String name, Needs needs, BiConsumer<ReplicationLab, Site
             point("move", Needs.FAST_HOSTS, PointTrials::move),
             point("backup", Needs.FAST_HOSTS, PointTrials::backup),
             point("agent-kill", Needs.FAST_HOSTS, PointTrials::agentKill),
+            point("wrong-replica", Needs.DIRECTORIES, PointTrials::wrongReplica),
             point("storage-pause", Needs.CEPH_SOURCE, PointTrials::storagePause),
             point("power-cut", Needs.DIRECTORIES, PointTrials::powerCut),
             plan("drill", Needs.NOTHING, PlanTrials::drill),

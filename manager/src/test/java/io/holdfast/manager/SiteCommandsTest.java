@@ -57,6 +57,8 @@ class SiteCommandsTest {
         trials.awaitVm("web", "running");
         trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
         awaitRole(trials, "primary");
+        trials.type("recovery-plan verify shop", "shop");
+        trials.type("recovery-plan verify shop web", "shop");
         trials.type("vm create old --memory 64MiB --disk shared:16MiB", "old");
         trials.type("recovery-plan add-vm shop old", "shop");
         trials.await(PLANS, "/items/0/groups/0/vms/1", "old");

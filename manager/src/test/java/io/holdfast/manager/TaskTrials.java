@@ -130,6 +130,7 @@ final class TaskTrials {
             case RECOVERY -> plan(true);
             case SITE_SWITCH_OVER -> switchOver(variant == 0);
             case REPLICA_RECOVERY -> replicaRecovery();
+            case REPLICA_VERIFICATION -> replicaVerification();
             case SITE_DRILL -> siteDrill();
             case SITE_FAILOVER -> siteFailover();
             case PAIR_SETUP ->
@@ -207,6 +208,16 @@ final class TaskTrials {
         return post("/vms/" + name + "/actions/recover", "{'newName': '" + name + "-new', 'start': true}")
                 .then(() -> world.until(
                         "its start", () -> world.state(name + "-new").equals("running")));
+    }
+
+    private Trial replicaVerification() {
+        String name = world.sites().replicated(world);
+        return post("/recovery-plans/" + name + "/actions/verify", "{}")
+                .then(() -> world.until(
+                        "its time",
+                        () -> TwoSites.replication(world, name)
+                                .at("/vms/0/verifiedAt")
+                                .isTextual()));
     }
 
     private Trial siteFailover() {

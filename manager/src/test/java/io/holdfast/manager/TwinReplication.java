@@ -14,6 +14,8 @@ import io.holdfast.protocol.agent.SiteLeaseOrder;
 import io.holdfast.protocol.agent.SiteLeaseStatus;
 import io.holdfast.protocol.agent.SiteLink;
 import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.agent.VerifyOrder;
+import io.holdfast.protocol.agent.VerifyStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +36,13 @@ final class TwinReplication {
     final List<StartVm> guests = new CopyOnWriteArrayList<>();
     /** The start of each run of a replica. */
     final List<ReceiveReplica> works = new CopyOnWriteArrayList<>();
+
+    /** False: the hosts run 0.3.0. */
+    volatile boolean verifies = true;
+    /** What each sender says of a verification. */
+    volatile VerifyStatus verification = VerifyStatus.newBuilder().setDone(true).build();
+    /** Those that hold now, by VM. */
+    final Map<String, VerifyOrder> verifyOrders = new ConcurrentHashMap<>();
 
     /** The last order for each site lease, by its home's number. */
     final Map<Long, SiteLeaseOrder> siteLeases = new ConcurrentHashMap<>();
@@ -193,6 +202,12 @@ final class TwinReplication {
                             .build();
                 }
                 sender.setStage(SenderStatus.Stage.STEADY).setPoint(journal.point);
+                sender.setVerifies(verifies);
+                verifyOrders.compute(sending.getVmId(), (_, _) -> sending.hasVerify() ? sending.getVerify() : null);
+                if (verifies && sending.hasVerify()) {
+                    sender.setVerification(
+                            verification.toBuilder().setId(sending.getVerify().getId()));
+                }
             }
         }
         return status;

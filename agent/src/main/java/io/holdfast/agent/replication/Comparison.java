@@ -30,7 +30,7 @@ final class Comparison {
     private static final int BLOCKS = 512;
 
     private static final long STEP_BYTES = (long) BLOCKS * Batch.BLOCK;
-    private static final long HOLE_BYTES = 1L << 30;
+    static final long HOLE_BYTES = 1L << 30;
     private static final long SPAN_BYTES = 8L << 30;
 
     /** Gets what is to be written. */
@@ -67,7 +67,7 @@ final class Comparison {
         return hashes.build();
     }
 
-    private static long endOfHole(BlockDevice volume, long from, long to) throws IOException {
+    static long endOfHole(BlockDevice volume, long from, long to) throws IOException {
         AtomicLong end = new AtomicLong(to);
         volume.each(from, to, (offset, _) -> end.accumulateAndGet(offset - offset % Batch.BLOCK, Math::min));
         return end.get();
@@ -113,16 +113,24 @@ final class Comparison {
     }
 
     /** Tells only the grains that differ. After scattered writes, that is a sixteenth of these blocks. */
-    static void refine(BlockDevice source, List<Long> blocks, BlockHashes told, Differences out) throws IOException {
+    static void refine(BlockDevice source, long volumeBytes, List<Long> blocks, BlockHashes told, Differences out)
+            throws IOException {
         if (told.getGrainsCount() != blocks.size()) {
             throw new IOException("the peer site's hashes are malformed");
         }
         Iterator<ByteString> next = told.getGrainsList().iterator();
         read(source, blocks, (offset, block) -> {
             ByteString theirs = next.next();
-            ByteString own = grainHashes(block);
+            ByteString own = grainHashes(padded(block, (int) Math.min(Batch.BLOCK, volumeBytes - offset)));
             tell(offset, block, grain -> !grainHash(own, grain).equals(grainHash(theirs, grain)), out);
         });
+    }
+
+    /** A source may end within a grain of a larger volume. */
+    private static ByteBuffer padded(ByteBuffer block, int length) {
+        return block.limit() >= length
+                ? block
+                : ByteBuffer.allocateDirect(length).put(0, block, 0, block.limit());
     }
 
     private static void read(BlockDevice disk, List<Long> blocks, BlockReader.Taker taker) throws IOException {

@@ -101,7 +101,7 @@ final class Pass implements Comparison.Differences {
             theirs = answerFrom(at);
             for (int i = 0; i < differing.size(); i += Comparison.FINE_BLOCKS) {
                 List<Long> some = differing.subList(i, Math.min(differing.size(), i + Comparison.FINE_BLOCKS));
-                Comparison.refine(source, some, round.grains(state.getDiskId(), some), this);
+                Comparison.refine(source, replicaBytes(), some, round.grains(state.getDiskId(), some), this);
             }
             reached(at);
         }

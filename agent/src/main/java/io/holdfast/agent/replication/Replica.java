@@ -182,6 +182,7 @@ final class Replica {
         offeredMillis = wallMillis.getAsLong();
         ReplicaState.Builder state = ReplicaState.newBuilder()
                 .setVersion(SiteLine.VERSION)
+                .setVerifies(true)
                 .setWhole(record().getWhole())
                 .addAllDisks(record().getDisksList())
                 .setJournalBytes(journal.roomBytes());
@@ -312,7 +313,9 @@ final class Replica {
     }
 
     BlockHashes hashes(HashRequest request) throws IOException {
-        requireDirect(request.getDiskId());
+        if (!record().getWhole() || record().hasPending() || !disks.volumes().containsKey(request.getDiskId())) {
+            requireDirect(request.getDiskId());
+        }
         BlockDevice volume = disks.device(request.getDiskId());
         return request.getGrainsOfCount() > 0
                 ? Comparison.grains(volume, request.getGrainsOfList())

@@ -65,10 +65,7 @@ final class RestingSource {
         }
         round.figures().checked(null);
         transfer(changed);
-        requireOff();
-        if (!stamps.equals(readStamps())) {
-            throw new IOException("something writes to a disk of the VM, although that is off");
-        }
+        requireUntouched();
         ReplicaPoint last = round.replica().getPoint();
         boolean same = changed.isEmpty()
                 && round.replica().getWhole()
@@ -83,6 +80,35 @@ final class RestingSource {
         }
         round.commit(point, after);
         round.figures().checked(plugged);
+    }
+
+    /** Takes a verification further. False: a point must come first. */
+    boolean verify(Verification verification, long untilMillis) throws IOException {
+        requireOff();
+        stamps = readStamps();
+        List<Disk> disks = FirmwareVolume.guestDisks(order.getDisksList());
+        if (!disks.stream().allMatch(this::arrived)) {
+            return false;
+        }
+        try (StorageDaemon daemon = new StorageDaemon()) {
+            Map<String, NbdClient> sources = open(daemon, disks);
+            List<DiskCheck> checks = new ArrayList<>();
+            for (Disk disk : disks) {
+                BlockDevice source = Objects.requireNonNull(sources.get("disk" + checks.size()));
+                round.requireRoom(disk.getDiskId(), source.sizeBytes());
+                checks.add(new DiskCheck(
+                        round, round.known(disk.getDiskId()), source, (_, _, _) -> {}, this::requireUntouched));
+            }
+            verification.advance(round, checks, untilMillis);
+            return true;
+        }
+    }
+
+    private void requireUntouched() throws IOException {
+        requireOff();
+        if (!stamps.equals(readStamps())) {
+            throw new IOException("something writes to a disk of the VM, although that is off");
+        }
     }
 
     private Map<String, String> readStamps() throws IOException {
@@ -116,17 +142,7 @@ final class RestingSource {
         Optional<Disk> firmware = FirmwareVolume.among(changed);
         firmware.ifPresent(disk -> states.put(disk.getDiskId(), Round.based(disk.getDiskId(), List.of())));
         try (StorageDaemon daemon = new StorageDaemon()) {
-            Map<String, Boolean> nodes = new HashMap<>();
-            for (Disk disk : disks) {
-                boolean qcow2 = disk.getFormat() == DiskFormat.DISK_QCOW2
-                        && driver(disk).abilities().qcow2();
-                JsonObject options = StorageDaemon.options(image(disk, disk.getFormat()), qcow2, disk);
-                options.addProperty("read-only", true);
-                options.addProperty("force-share", true);
-                daemon.add("disk" + nodes.size(), options, driver(disk));
-                nodes.put("disk" + nodes.size(), false);
-            }
-            Map<String, NbdClient> sources = daemon.connect(nodes);
+            Map<String, NbdClient> sources = open(daemon, disks);
             List<Pass> passes = new ArrayList<>();
             for (Disk disk : disks) {
                 passes.add(pass(disk, Objects.requireNonNull(sources.get("disk" + passes.size()))));
@@ -141,6 +157,20 @@ final class RestingSource {
             Datastore datastore = Objects.requireNonNull(datastores().get(disk.getDatastoreId()));
             round.firmware(new FirmwareVolume(image, datastore).read().content());
         }
+    }
+
+    private Map<String, NbdClient> open(StorageDaemon daemon, List<Disk> disks) throws IOException {
+        Map<String, Boolean> nodes = new HashMap<>();
+        for (Disk disk : disks) {
+            boolean qcow2 = disk.getFormat() == DiskFormat.DISK_QCOW2
+                    && driver(disk).abilities().qcow2();
+            JsonObject options = StorageDaemon.options(image(disk, disk.getFormat()), qcow2, disk);
+            options.addProperty("read-only", true);
+            options.addProperty("force-share", true);
+            daemon.add("disk" + nodes.size(), options, driver(disk));
+            nodes.put("disk" + nodes.size(), false);
+        }
+        return daemon.connect(nodes);
     }
 
     private Pass pass(Disk disk, BlockDevice source) throws IOException {

@@ -36,6 +36,7 @@ final class Round implements AutoCloseable {
     private @Nullable Batch batch;
     private long cutMillis;
     private long cutWallMillis;
+    private boolean resendsFirmware;
 
     Round(SiteLine line, Sending order, Bandwidth bandwidth, SenderFigures figures) throws IOException {
         this.line = line;
@@ -85,7 +86,13 @@ final class Round implements AutoCloseable {
     }
 
     DiskState known(String disk) {
-        return Replica.state(replica.getDisksList(), disk);
+        boolean unknown = resendsFirmware && disk.equals(FirmwareVolume.DISK_ID);
+        return Replica.state(unknown ? List.of() : replica.getDisksList(), disk);
+    }
+
+    /** Equal states may lie in other slots of their volumes, so those can't be compared. */
+    void resendFirmware() {
+        resendsFirmware = true;
     }
 
     long replicaBytes(String disk) {

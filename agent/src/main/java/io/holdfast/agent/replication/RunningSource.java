@@ -211,6 +211,38 @@ final class RunningSource {
         Pass.sendAll(passes, true);
     }
 
+    /** Takes a verification further, beside the guest. False: not now. */
+    boolean verify(Round round, Verification verification, long untilMillis) throws IOException {
+        if (!(turn(round.order()).orElse(null) instanceof DiskTurns.Turn turn)) {
+            return false;
+        }
+        try (turn;
+                Closeable _ = qemu::tidy) {
+            qemu.tidy();
+            qemu.requireNoCopy();
+            List<DiskCheck> checks = new ArrayList<>();
+            for (LiveDisk disk : look(round)) {
+                if (!disk.tracked()) {
+                    return false;
+                }
+                checks.add(new DiskCheck(
+                        round,
+                        disk.state(),
+                        qemu.data(disk.node()),
+                        qemu.changes(disk.node(), disk.base()),
+                        this::drain));
+            }
+            turn.close();
+            verification.advance(round, checks, untilMillis);
+            return true;
+        }
+    }
+
+    /** QEMU marks a write only at its end, when it may have been read already. Any transaction waits for that end. */
+    private void drain() throws IOException {
+        qemu.ask("transaction", Map.of("actions", List.of()));
+    }
+
     /** What has changed since a point, without a word with the replica. Empty: it can't be told now. */
     OptionalLong backlogBytes(Sending order, String point) throws IOException {
         if (!(turn(order).orElse(null) instanceof DiskTurns.Turn turn)) {

@@ -5,6 +5,8 @@ import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.agent.Sending;
 import io.holdfast.protocol.agent.SiteLink;
+import io.holdfast.protocol.agent.VerifyOrder;
+import io.holdfast.protocol.agent.VerifyStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedChannelException;
@@ -21,6 +23,10 @@ final class Sender implements Runnable {
     private static final int LINGER_INTERVALS = 12;
     /** So long without a turn is worth telling. */
     private static final int BUSY_MILLIS = 30_000;
+    /** A verification gets so long after each point, also if the next one is due. */
+    private static final int VERIFY_MILLIS = 500;
+    /** Then it looks whether the VM is still off. */
+    private static final int VERIFY_OFF_MILLIS = 10_000;
 
     /** A Sending with its link. */
     record Order(Sending sending, SiteLink link, Bandwidth bandwidth) {
@@ -31,7 +37,11 @@ final class Sender implements Runnable {
 
         private List<Object> essence() {
             return List.of(
-                    sending.toBuilder().clearDefinition().clearIntervalMillis().build(),
+                    sending.toBuilder()
+                            .clearDefinition()
+                            .clearIntervalMillis()
+                            .clearVerify()
+                            .build(),
                     link.getCertificate(),
                     link.getPeerCertificate());
         }
@@ -55,9 +65,11 @@ final class Sender implements Runnable {
     private volatile PluggedDisks plugged = PluggedDisks.NONE;
     private volatile OptionalLong withdrawnMillis = OptionalLong.empty();
     private volatile @Nullable Connection connection;
+    private volatile Verification verification = new Verification(VerifyOrder::getDefaultInstance);
     private boolean ended;
     private boolean caughtUp;
     private boolean steady;
+    private boolean pointMade;
     private int failures;
     private long turnMillis = Waits.nowMillis();
 
@@ -103,7 +115,11 @@ final class Sender implements Runnable {
     }
 
     SenderStatus status() {
-        return figures.status(order.sending(), plugged);
+        // In this order, the point is no older than the end of the verification.
+        VerifyStatus verified = verification.status();
+        return figures.status(order.sending(), plugged).toBuilder()
+                .setVerification(verified)
+                .build();
     }
 
     @Override
@@ -112,11 +128,55 @@ final class Sender implements Runnable {
             while (withdrawnMillis.isEmpty() || !retire()) {
                 long begun = Waits.nowMillis();
                 long pause = withdrawnMillis.isEmpty() ? round(order) : order.intervalMillis();
-                rest(begun + pause);
+                if (verify(begun + pause)) {
+                    rest(begun + pause);
+                }
                 wake.drainPermits();
             }
         } catch (InterruptedIOException e) {
             problem.is(e);
+        }
+    }
+
+    /** Spends the pause after a point on the verification, if one is ordered. False: the next round is due. */
+    private boolean verify(long untilMillis) throws InterruptedIOException {
+        if (order.sending().hasVerify() && !verification.ordered()) {
+            verification = new Verification(() -> order.sending().getVerify());
+        }
+        while (pointMade && withdrawnMillis.isEmpty()) {
+            long due = verification.dueMillis();
+            if (due > Math.max(untilMillis, Waits.nowMillis())) {
+                break;
+            }
+            long look = steady ? pace.lookMillis() : Waits.nowMillis() + VERIFY_OFF_MILLIS;
+            long end = Math.max(Waits.nowMillis() + VERIFY_MILLIS, Math.min(untilMillis, look));
+            if (Waits.acquire(wake, Math.min(due, end) - Waits.nowMillis())) {
+                return false;
+            }
+            if (due <= end) {
+                compare(order, end);
+            }
+            if (verification.needsPoint() || Waits.nowMillis() >= untilMillis || (steady && cutIsDue())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Its failure is no problem of the points. */
+    private void compare(Order now, long untilMillis) {
+        try (Round round = new Round(line(now), now.sending(), now.bandwidth(), figures)) {
+            boolean wentOn = round.replica().getVerifies()
+                    && round.replica().getWhole()
+                    && (now.sending().getOff()
+                            ? new RestingSource(parts, tracking, round, plugged).verify(verification, untilMillis)
+                            : running.verify(round, verification, untilMillis));
+            if (!wentOn) {
+                verification.postpone("");
+            }
+        } catch (IOException | RuntimeException e) {
+            hangUp();
+            verification.postpone(e instanceof ClosedChannelException ? "" : Problem.of(e));
         }
     }
 
@@ -163,6 +223,8 @@ final class Sender implements Runnable {
     private long round(Order now) {
         RunningSource.Result result = RunningSource.Result.POINT;
         PluggedDisks seen;
+        pointMade = false;
+        boolean endsVerification = verification.ending();
         synchronized (this) {
             if (!now.goesOnAs(order)) {
                 return 0;
@@ -170,6 +232,9 @@ final class Sender implements Runnable {
             seen = plugged;
         }
         try (Round round = new Round(line(now), now.sending(), now.bandwidth(), figures)) {
+            if (endsVerification) {
+                round.resendFirmware();
+            }
             if (now.sending().getOff()) {
                 new RestingSource(parts, tracking, round, seen).send();
             } else {
@@ -179,7 +244,11 @@ final class Sender implements Runnable {
             return failed(now, e);
         }
         failures = 0;
-        steady = result == RunningSource.Result.POINT && !now.sending().getOff();
+        pointMade = result == RunningSource.Result.POINT;
+        if (pointMade) {
+            verification.pointMade(endsVerification);
+        }
+        steady = pointMade && !now.sending().getOff();
         caughtUp = result == RunningSource.Result.CAUGHT_UP;
         if (result != RunningSource.Result.NO_TURN) {
             turnMillis = Waits.nowMillis();

@@ -25,6 +25,7 @@ final class SenderFigures {
 
     /** The replica may have been made anew, or have got its point from another host. */
     synchronized void heard(ReplicaState state) {
+        status.setVerifies(state.getVerifies());
         if (!state.hasPoint()) {
             status.clearPoint();
         } else if (!state.getPoint().getId().equals(status.getPoint().getId())) {

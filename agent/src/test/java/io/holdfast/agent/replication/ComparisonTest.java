@@ -22,7 +22,7 @@ class ComparisonTest implements Comparison.Differences {
         assertThat(told).containsExactly("zeros 3", "data 4", "data 9000", "zeros 9001");
         assertThat(source.readBytes + replica.readBytes).isEqualTo(10L * Batch.BLOCK);
         assertThat(done).as("where a later pass would go on").isEqualTo(2L * Batch.BLOCK);
-        Comparison.refine(source, differing, Comparison.grains(replica, differing), this);
+        Comparison.refine(source, replica.sizeBytes(), differing, Comparison.grains(replica, differing), this);
         assertThat(told).hasSize(5).endsWith("data 2");
     }
 

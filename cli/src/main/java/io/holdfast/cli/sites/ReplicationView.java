@@ -48,6 +48,14 @@ public record ReplicationView(Session session) {
         now.warnings().forEach(warning -> details.add("warning", session.words().text(warning)));
     }
 
+    public void verifications(Api.PlanReplication now) {
+        Table table = session.table("vm", "lastVerified", "lastDifference");
+        now.vms()
+                .forEach(
+                        vm -> table.row(View.value(vm.name()), View.time(vm.verifiedAt()), View.time(vm.differedAt())));
+        below(table);
+    }
+
     public void vms(Api.PlanReplication now) {
         Table table = session.table("vm", "stage", "newestPoint", ">pointAge", ">backlog", "hourlyPoints", "problem");
         for (Api.ReplicatedVm vm : now.vms()) {

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.api.ApiObject;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
+import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Problem;
@@ -47,7 +48,7 @@ public final class RecoveryPlanCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do: list, show, reports, set, add-vm, remove-vm, remove, drill, switch-over, failover, failback, thaw or confirm-home");
+                "say what to do: list, show, reports, set, add-vm, remove-vm, remove, verify, drill, switch-over, failover, failback, thaw or confirm-home");
     }
 
     @Command(name = "list", description = "All plans, with their last runs")
@@ -113,6 +114,7 @@ public final class RecoveryPlanCommands implements Runnable {
                     .add("drillNetwork", plan.drillNetwork())
                     .print();
             view.vms(plan.replication());
+            view.verifications(plan.replication());
             if (points) {
                 view.points(plan.replication());
             }
@@ -315,6 +317,30 @@ public final class RecoveryPlanCommands implements Runnable {
         session.api()
                 .delete(ApiClient.query(ApiClient.path("recovery-plans", name), Map.of("force", force ? "true" : "")));
         return session.removed("recoveryPlan.removed", name);
+    }
+
+    @Command(
+            name = "verify",
+            description = "Compares replicas with their sources, and mends them",
+            footer = {"", "Type it at the primary site. Exit code 6: a replica differed."})
+    int verify(
+            @Parameters(index = "0", paramLabel = "NAME") String name,
+            @Parameters(index = "1..*", arity = "0..*", paramLabel = "VM", description = "Default: all of the plan")
+                    @Nullable
+                    List<String> vms) {
+        Session session = root.session();
+        String begun = session.api()
+                .post(
+                        ApiClient.path("recovery-plans", name, "actions", "verify"),
+                        new Api.VerifyReplicasRequest()
+                                .vms(vms == null ? List.of() : vms)
+                                .json());
+        int exitCode =
+                TaskCommands.follow(session, Json.parse(begun, Api.Task::new).id(), null);
+        if (exitCode == ExitCode.OK && !session.json()) {
+            session.terminal().line(session.words().of("replication.equal"));
+        }
+        return exitCode;
     }
 
     /** From what, and where, the VMs of a drill or a recovery start. */

@@ -540,6 +540,18 @@ public enum Message implements Wording {
             WARNING,
             "Replicas have lost their recovery plan: {0}, such as {1}. Their points stay. Recover or delete them.",
             "{0} 个容灾副本已不属于任何恢复计划，例如 {1}。其恢复点仍然保留。请恢复或删除它们。"),
+    REPLICA_DIFFERED(
+            WARNING,
+            "The replica of {0} differs from its source, and is being mended: {1}.",
+            "{0} 的容灾副本与源不一致，正在修复：{1}。"),
+    ALARM_REPLICA_DIFFERED(
+            WARNING,
+            "The replica of {0} differed from its source: {2}. Its earlier points may be wrong. Verify the plan {1} again at its primary site.",
+            "{0} 的容灾副本曾与源不一致：{2}。其较早的恢复点可能有误。请在主站点再次校验计划 {1}。"),
+    ALARM_REPLICA_NOT_VERIFIED(
+            WARNING,
+            "The replica of {0} could not be compared with its source. Remove the cause, and verify the plan {1} again: {2}",
+            "无法将 {0} 的容灾副本与源比对。请排除原因后再次校验计划 {1}：{2}"),
     ALARM_RUNS_AT_BOTH_SITES(
             ERROR,
             "{0} runs here and at the peer site {1}, and their data diverge. Stop one of the two.",

@@ -119,6 +119,7 @@ public final class Permissions {
             administrator     POST   /recovery-plans/{plan}/actions/recover                   two
 
             administrator     POST   /recovery-plans/{plan}/actions/switch-over               one
+            operator          POST   /recovery-plans/{plan}/actions/verify                    one
             operator          POST   /recovery-plans/{plan}/actions/test-failover             one
             administrator     POST   /recovery-plans/{plan}/actions/failover                  two
             administrator     POST   /recovery-plans/{plan}/actions/confirm-home              two

@@ -115,6 +115,7 @@ final class HandOver implements PlanRuns.Course {
             SenderStatus sender = sites.sights().sender(vm);
             Words problem = PlanView.problem(sites, plan, entry);
             if (problem != null
+                    || sender.getVerification().getMending()
                     || sender.getStage() != SenderStatus.Stage.STEADY
                     || PlanView.behind(sites, plan, entry) != null) {
                 show.accept(Progress.waiting(SiteText.AWAITS_COPY.of(entry.name()))

@@ -123,7 +123,11 @@ final class HostOrders {
                             Sights.aboutVm(plan, Lineage.of(vm)),
                             host == null || !replicates(plan.state(), host) ? SiteText.NO_HOST.of() : null);
             if (host != null) {
-                orders.apply(host.id()).addSendings(sending(plan, vm, placement));
+                Sending.Builder sending = sending(plan, vm, placement);
+                sites.verifications()
+                        .order(Sights.aboutVm(plan, Lineage.of(vm)))
+                        .ifPresent(sending::setVerify);
+                orders.apply(host.id()).addSendings(sending);
             }
         } else if (vm.part().role() == Replica.Role.RECEIVING && placement != null && placement.live()) {
             orders.apply(placement.host())

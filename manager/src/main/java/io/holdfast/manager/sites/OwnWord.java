@@ -119,6 +119,9 @@ record OwnWord(Sites sites, SiteLeases leases, String version, Predicate<String>
         if (sites.sights().ownPoint(vm) instanceof Sights.Point point) {
             word.setPoint(point.id()).setPointWallMillis(point.wallMillis()).setAgeMillis(point.ageMillis());
         }
+        if (!vm.onStandby()) {
+            sites.verifications().of(Sights.aboutVm(plan, entry.lineage())).tell(word);
+        }
         return vm.onStandby()
                 ? word.setReplicaId(vm.id().value()).setReceiver(receiver(plan.state(), vm))
                 : word.setDefinition(sites.definitions().of(plan.state(), vm).digest())

@@ -1,27 +1,32 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.core.Request;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.WriteRequest;
+import io.holdfast.manager.sites.verification.Verifications;
+import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.protocol.agent.SenderStatus;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The orders that move a plan between its sites. */
+/** The orders that verify a plan, or move it between its sites. */
 record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
     static final String ACTIONS = "/recovery-plans/{plan}/actions/";
 
     List<Route> routes() {
         return List.of(
+                Route.post(ACTIONS + "verify", this::verify),
                 Route.post(ACTIONS + "switch-over", this::switchOver),
                 Route.post(ACTIONS + "failover", this::failover),
                 Route.post(ACTIONS + "confirm-home", this::confirmHome));
@@ -39,6 +44,46 @@ record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
         RecoveryPlanJson.require(fields.text("confirm").equals(plan.name()), "confirm", plan.name());
         fields.end();
         return plan;
+    }
+
+    private void verify(Context context) {
+        if (sites.frame().writes().replayed(context)) {
+            return;
+        }
+        Plan plan = plan(sites, context);
+        Fields fields = Fields.of(context.body());
+        List<String> names = fields.texts("vms");
+        fields.end();
+        if (!plan.home().here()) {
+            throw SiteText.AT_PRIMARY.refusal(plan.name(), plan.peer());
+        }
+        if (!plan.mayAct()) {
+            throw SiteText.OLD_DATABASE.refusal();
+        }
+        List<Plan.Entry> entries = plan.entries();
+        for (String name : names) {
+            if (entries.stream().noneMatch(entry -> entry.name().equals(name))) {
+                throw SiteText.refusalWith(404, SiteText.VERIFY_STRANGER.of(name, plan.name()));
+            }
+        }
+        List<String> keys = entries.stream()
+                .filter(entry -> names.isEmpty() || names.contains(entry.name()))
+                .map(entry -> verifiable(plan, entry))
+                .toList();
+        String id = UUID.randomUUID().toString();
+        announce(context, plan, id, Verifications.task(plan.name(), keys).withId(id));
+    }
+
+    /** Gives its key. */
+    private String verifiable(Plan plan, Plan.Entry entry) {
+        if (!(entry.vm() instanceof Vm vm) || vm.onStandby()) {
+            throw SiteText.VERIFY_NO_SOURCE.refusal(entry.name());
+        }
+        SenderStatus sender = sites.sights().sender(vm);
+        if (sender.hasPoint() && !sender.getVerifies()) {
+            throw SiteText.VERIFY_TOO_OLD.refusal(entry.name());
+        }
+        return Sights.aboutVm(plan, entry.lineage());
     }
 
     private void switchOver(Context context) {
@@ -82,12 +127,15 @@ record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
             throw SiteText.BUSY.refusal(plan.name());
         }
         String id = UUID.randomUUID().toString();
+        announce(context, plan, id, PlanRuns.task(taskKind, id, plan, options));
+    }
+
+    private void announce(Context context, Plan plan, String id, NewTask asked) {
         String actor = Doorkeeper.name(context);
         sites.frame()
                 .writes()
                 .submit(context, plan.loop(), WriteRequest.of("RunRecoveryPlan", _ -> List.of(), state -> {
-                    Answer task =
-                            sites.frame().tasks().announce(PlanRuns.task(taskKind, id, plan, options), actor, state);
+                    Answer task = sites.frame().tasks().announce(asked, actor, state);
                     return new Answer(202, Tasks.naming(task, id).body(), task.attached());
                 }));
     }

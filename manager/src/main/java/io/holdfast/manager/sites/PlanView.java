@@ -8,6 +8,7 @@ import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.checks.CheckText;
 import io.holdfast.manager.sites.checks.PlanCheck;
+import io.holdfast.manager.sites.verification.Verified;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.peersite.SiteWord;
@@ -135,6 +136,7 @@ record PlanView(Sites sites, SiteLeases leases) {
                         ? sites.sights().word(plan, entry.lineage()).getSender()
                         : SenderStatus.getDefaultInstance();
         Sights.Point point = point(sites, plan, entry);
+        Verified verified = sites.verifications().of(Sights.aboutVm(plan, entry.lineage()));
         return new Api.ReplicatedVm()
                 .name(entry.name())
                 .id(vm == null ? "" : vm.id().value())
@@ -143,6 +145,8 @@ record PlanView(Sites sites, SiteLeases leases) {
                 .pointAt(point == null ? null : Texts.instant(point.wallMillis()))
                 .ageMillis(point == null ? null : point.ageMillis())
                 .backlogBytes(sender.getBacklogBytes())
+                .verifiedAt(Texts.instant(verified.wallMillis()))
+                .differedAt(Texts.instant(verified.difference().wallMillis()))
                 .sentBytes(sender.getSentBytes())
                 .comparedBytes(sender.getComparedBytes())
                 .points(vm == null ? List.of() : points(plan, vm))

@@ -48,6 +48,12 @@ enum SiteText {
             "The peer site {0} does not have this plan. If that lasts, remove it here.",
             "对端站点 {0} 没有此计划。如果情况持续，请在本站点移除它。"),
     AT_PRIMARY("This site is the standby of {0}. Do that at {1}.", "本站点是 {0} 的备站点。请在 {1} 执行此操作。"),
+    VERIFY_STRANGER("The plan {1} has no VM named {0}. Look at the plan.", "计划 {1} 中没有名为 {0} 的虚拟机。请查看该计划。"),
+    VERIFY_NO_SOURCE(
+            "This site has no original of {0} to compare. Name the other VMs.", "本站点没有可供比对的 {0} 原虚拟机。请指定其他虚拟机。"),
+    VERIFY_TOO_OLD(
+            "The host that sends or receives {0} can't verify replicas. Upgrade both sites.",
+            "发送或接收 {0} 的主机不支持校验容灾副本。请升级两个站点。"),
     AT_STANDBY("This site is the primary of {0}. Do that at {1}.", "本站点是 {0} 的主站点。请在 {1} 执行此操作。"),
     FIXED(
             "The plan {0} keeps its peer site {1} and its cluster. Remove it to change those.",

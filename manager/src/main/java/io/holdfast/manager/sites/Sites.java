@@ -12,15 +12,19 @@ import io.holdfast.manager.folders.FolderTree;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.verification.Member;
+import io.holdfast.manager.sites.verification.Verifications;
 import io.holdfast.manager.tasks.TaskKind;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What all parts of replication work with. */
-record Sites(Frame frame, SiteRecords records, Sights sights, Definitions definitions) {
+record Sites(Frame frame, SiteRecords records, Sights sights, Definitions definitions, Verifications verifications) {
     ClusterLoop loop(ClusterId cluster) {
         return frame.clusters().all().stream()
                 .filter(loop -> loop.cluster().equals(cluster))
@@ -47,6 +51,32 @@ record Sites(Frame frame, SiteRecords records, Sights sights, Definitions defini
         return records.all(SiteRecords.PLAN).keySet().stream()
                 .flatMap(id -> Stream.ofNullable(plan(id)))
                 .toList();
+    }
+
+    /** The VMs of all plans, as verifications see them. */
+    Map<String, Member> members() {
+        records.current();
+        Map<String, Member> all = new HashMap<>();
+        for (Plan plan : plans()) {
+            boolean held = plan.state().stored().old() || records.moving(plan.id()) != null;
+            for (Plan.Entry entry : plan.entries()) {
+                if (entry.vm() instanceof Vm vm) {
+                    String key = Sights.aboutVm(plan, entry.lineage());
+                    all.put(
+                            key,
+                            new Member(
+                                    key,
+                                    plan.name(),
+                                    plan.stored().cluster(),
+                                    vm,
+                                    held,
+                                    sights.sender(vm),
+                                    sights.word(plan, entry.lineage()),
+                                    sights.problem(plan, entry)));
+                }
+            }
+        }
+        return all;
     }
 
     @Nullable

@@ -6,6 +6,7 @@ import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.readiness.ReadinessDesk;
+import io.holdfast.manager.sites.verification.Verifications;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.volumes.VolumesFeature;
 import io.holdfast.manager.work.Jobs;
@@ -33,7 +34,8 @@ public final class SitesFeature {
             IntSupplier retentionDays,
             String version) {
         SiteRecords records = new SiteRecords(frame);
-        Sites sites = new Sites(frame, records, new Sights(frame.workers()), new Definitions(records));
+        Sites sites = new Sites(
+                frame, records, new Sights(frame.workers()), new Definitions(records), new Verifications(frame));
         Predicate<String> isBackupPlan =
                 name -> backups.current().all(BackupRecords.PLAN).containsKey(name);
         SiteLeases leases = new SiteLeases(sites);
@@ -85,6 +87,13 @@ public final class SitesFeature {
             plans.forEach(plan -> keepers.begin(plan.id(), () -> keeper.keep(plan.id())));
             watch.look(plans);
             orders.give();
+        });
+        workers.every("replica-verification", PAUSE, () -> {
+            if (sites.leads()) {
+                sites.verifications().step(sites.members());
+            } else {
+                sites.verifications().rest();
+            }
         });
         workers.every("replication-records", TIDY, () -> {
             if (sites.leads()) {

@@ -48,6 +48,11 @@ public enum TaskKind {
             "POST /recovery-plans/{plan}/actions/switch-over",
             "Switch-over of recovery plan {0}",
             "计划切换恢复计划 {0}"),
+    REPLICA_VERIFICATION(
+            Scope.GLOBAL,
+            "POST /recovery-plans/{plan}/actions/verify",
+            "Verify replicas of recovery plan {0}",
+            "校验恢复计划 {0} 的容灾副本"),
     SITE_DRILL(
             Scope.GLOBAL,
             "POST /recovery-plans/{plan}/actions/test-failover",
