@@ -92,6 +92,7 @@ const replicas = plans[0].replication.vms.map(({ name, points, pointAt }) => ({
   site: "east",
   whole: false,
   points: [...points, pointAt],
+  kept: points.map((at, index) => ({ id: String(index), at, name: index ? "" : "before-patch" })),
 }));
 
 export function answer({ method, path }) {
@@ -100,6 +101,7 @@ export function answer({ method, path }) {
     "/peer-sites": { items: [site] },
     "/recovery-plans": { items: plans },
     "/replicas": { items: replicas },
+    "/replica-retention": { hours: 24, days: 7 },
     "/recovery-reports": { items: plans[0].replication.runs },
   }[path];
 }

@@ -104,6 +104,21 @@ async function verify() {
   assert.equal((await east.manager.get("/recovery-plans")).items[0].replication.vms[0].differedAt, null);
 }
 
+async function points() {
+  const replicas = west.page.getByRole("region", { name: west.text("sites.replicas") });
+  await west.action("retention", replicas.locator("header"));
+  await west.fill({ "sites.keepDays": 7 });
+  await west.submit("PointDialogs PATCH /replica-retention");
+  assert.deepEqual(await west.manager.get("/replica-retention"), { hours: 24, days: 7 });
+  await west.action("keepPoint", west.row("web", replicas));
+  await west.fill({ "table.name": "patch" });
+  await west.submit("PointDialogs POST /vms/{vm}/points");
+  await west.sees("patch", replicas);
+  await west.action("deletePoint", west.row("web", replicas));
+  await west.choose(west.field("sites.point"), "patch");
+  await west.submit("PointDialogs DELETE /vms/{vm}/points/{point}");
+}
+
 async function drill() {
   await west.action("drill", west.plan);
   await west.fill({ "sites.keep": 10 });
@@ -179,6 +194,7 @@ try {
     thaw,
     replica,
     verify,
+    points,
     drill,
     switchOver,
     confirmHome,

@@ -8,13 +8,19 @@ import { VmLink } from "../common/links";
 import { Lit, Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { pagesOf, useCells } from "./cells";
+import { DeletePointDialog, KeepPointDialog, RetentionDialog } from "./PointDialogs";
 import { named } from "./siteActions";
 import { type DialogOf, refetchInterval } from "./sites";
 
 type Replica = Schemas["Replica"];
 type Typed = Schemas["ReplicaRecovery"];
 
-const actions: Action<Replica>[] = [{ ...named("recover", "run"), isPrimary: () => true, Dialog: RecoverDialog }];
+const actions: Action<Replica>[] = [
+  { ...named("recover", "run"), isPrimary: () => true, Dialog: RecoverDialog },
+  { ...named("keepPoint", "change"), isShown: ({ plan }) => !!plan, Dialog: KeepPointDialog },
+  { ...named("deletePoint", "remove"), isDanger: true, isShown: ({ plan }) => !!plan, Dialog: DeletePointDialog },
+];
+const retention: Action<Replica> = { ...named("retention", "change"), isPrimary: () => true, Dialog: RetentionDialog };
 
 /** Each replica at this site, also those without a plan. */
 export function Replicas() {
@@ -28,7 +34,7 @@ export function Replicas() {
   if (error) return <LoadFailure error={error} onRetry={() => void refetch()} />;
   if (!data?.length) return null;
   return (
-    <Panel title={t("sites.replicas")}>
+    <Panel title={t("sites.replicas")} extra={<ActionBar actions={[retention]} things={data.slice(0, 1)} />}>
       <Table<Replica>
         rowKey="id"
         size="small"
@@ -46,8 +52,13 @@ export function Replicas() {
           },
           { title: t("sites.oldest"), render: (_, { points }) => cells.time(points[0] ?? null) },
           {
+            title: t("sites.namedPoints"),
+            className: "wrap",
+            render: (_, { kept }) => [...new Set(kept.flatMap(({ name }) => name || []))].join(", ") || t("table.none"),
+          },
+          {
             title: <span className="visually-hidden">{t("thing.actions")}</span>,
-            width: 140,
+            width: 240,
             render: (_, vm) => <ActionBar actions={actions} things={[vm]} />,
           },
         ]}
@@ -62,12 +73,15 @@ function RecoverDialog({ things: [replica], onClose }: DialogOf<Replica>) {
   const [form] = Form.useForm<Typed>();
   const isNew = !!Form.useWatch("newName", form);
   if (!replica) return null;
-  const { id, name, whole, points } = replica;
+  const { id, name, whole, points, kept } = replica;
   const label = t("sites.recover");
   const older = points
     .slice(0, -1)
     .reverse()
-    .map((value) => ({ value, label: cells.time(value) }));
+    .map((value) => ({
+      value,
+      label: `${cells.time(value)} ${kept.find(({ at }) => at === value)?.name ?? ""}`.trim(),
+    }));
   return (
     <FormDialog<Typed>
       title={`${label} · ${name}`}

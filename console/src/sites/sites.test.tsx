@@ -33,7 +33,10 @@ async function showPlan(change: Partial<Schemas["PlanReplication"]>) {
   const replication = { role: "standby", ageMillis: 4000, problems: [], vms: [db, web], runs: [], ...change };
   const writes = managerAnswers({
     "GET /recovery-plans": { items: [{ ...settings, name: "shop", replication }] },
-    "GET /replicas": { items: [{ id: "1", name: "files", plan: "", points: [at("09:00:07"), at("10:30:00")] }] },
+    "GET /replicas": {
+      items: [{ id: "1", name: "files", plan: "", points: [at("09:00:07"), at("10:30:00")], kept: [] }],
+    },
+    "GET /replica-retention": { hours: 48, days: 0 },
     "GET /recovery-reports": {
       items: [
         {
@@ -125,6 +128,15 @@ it("a plan tells which points may be wrong, and its primary site verifies it", a
   await press("Verify replicas");
   fireEvent.click(within(await screen.findByRole("dialog")).getByText("Verify replicas"));
   await waitFor(() => expect(writes).toEqual([["POST /recovery-plans/shop/actions/verify", {}]]));
+});
+
+it("a change of the retention keeps the other figure", async () => {
+  const writes = await showPlan({});
+  await press("Point retention");
+  await screen.findByLabelText(/daily points/);
+  type(/daily points/, "7");
+  await press("Save");
+  await waitFor(() => expect(writes).toEqual([["PATCH /replica-retention", { hours: 48, days: 7 }]]));
 });
 
 it("the report of a removed plan names who ordered the run", async () => {

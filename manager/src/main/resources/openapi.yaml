@@ -3345,6 +3345,55 @@ paths:
       responses:
         '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Replica'}}}}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /replica-retention:
+    get:
+      operationId: getReplicaRetention
+      x-role: viewer
+      summary: For how long this site keeps the points of its replicas
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/ReplicaRetention'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: changeReplicaRetention
+      x-role: administrator
+      summary: Change the retention of all replicas at this site. Points beyond a shorter one are deleted at once.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReplicaRetention'}
+            example: {hours: 48, days: 14}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/ReplicaRetention'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/points:
+    parameters: [{name: vm, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: namePoint
+      x-role: administrator
+      x-scope: cluster
+      summary: Keep a point of a replica under a name, until it is deleted. Waits up to 60 s for its host.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [name], properties: {name: {type: string}, point: {type: string, description: 'The id of a kept point. Default: the newest point'}}}
+            example: {name: before-patch}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/KeptPoint'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/points/{point}:
+    parameters:
+      - {name: vm, in: path, required: true, schema: {type: string}}
+      - {name: point, in: path, required: true, description: Its id, schema: {type: string}}
+    delete:
+      operationId: deletePoint
+      x-role: administrator
+      x-scope: cluster
+      summary: Delete a kept point of a replica. The newest only loses its name. Waits up to 60 s for its host.
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/actions/recover:
     parameters: [{name: vm, in: path, required: true, schema: {type: string}}]
     post:
@@ -4224,7 +4273,7 @@ components:
         withoutProof: {type: boolean, description: 'The person has made sure that the VMs at the primary site are off. Needed while failoverProof is none'}
     Replica:
       type: object
-      required: [id, name, plan, site, whole, points]
+      required: [id, name, plan, site, whole, points, kept]
       properties:
         id: {type: string}
         name: {type: string}
@@ -4232,7 +4281,20 @@ components:
         site: {type: string, description: 'Of its original. Empty: not known'}
         whole: {type: boolean, description: 'Its disks can start as they are, and it has no other points'}
         points: {type: array, description: 'The known ones, the oldest first', items: {type: string, format: date-time}}
+        kept: {type: array, description: 'Those of them that no newer one overwrites', items: {$ref: '#/components/schemas/KeptPoint'}}
         taskId: {type: string, description: Only in the answer to an order}
+    KeptPoint:
+      type: object
+      required: [id, at, name]
+      properties:
+        id: {type: string}
+        at: {type: string, format: date-time}
+        name: {type: string, description: 'Empty: it has none, and expires'}
+    ReplicaRetention:
+      type: object
+      properties:
+        hours: {type: integer, minimum: 1, maximum: 72, description: Of hourly points}
+        days: {type: integer, minimum: 0, maximum: 31, description: Of daily points}
     ReplicaRecovery:
       type: object
       properties:
@@ -4270,7 +4332,7 @@ components:
         differedAt: {type: [string, 'null'], format: date-time, description: 'When one last found or mended a difference. Earlier points may be wrong'}
         sentBytes: {type: integer, format: int64, description: 'By its present host, since the start of that agent'}
         comparedBytes: {type: integer, format: int64, description: Likewise}
-        points: {type: array, description: 'The hourly ones, the oldest first. A primary site tells only those of a VM that is still a replica, with its newest', items: {type: string, format: date-time}}
+        points: {type: array, description: 'The kept ones, the oldest first. A primary site tells only those of a VM that is still a replica, with its newest', items: {type: string, format: date-time}}
         problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
     PlanRun:
       type: object

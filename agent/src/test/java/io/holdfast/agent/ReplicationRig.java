@@ -78,10 +78,14 @@ abstract class ReplicationRig extends BackupRig {
 
     ReplicaPoint hold(String holder) {
         order.getReceivingsBuilder(0).putHolds(holder, "");
+        return kept(point -> point.getHoldersList().contains(holder));
+    }
+
+    ReplicaPoint kept(Predicate<ReplicaPoint> fits) {
         return await().atMost(SOON)
                 .until(
                         () -> status().getReceivers(0).getKeptList().stream()
-                                .filter(point -> point.getHoldersList().contains(holder))
+                                .filter(fits)
                                 .findAny(),
                         Optional::isPresent)
                 .orElseThrow();

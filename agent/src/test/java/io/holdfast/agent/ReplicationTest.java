@@ -21,6 +21,7 @@ import io.holdfast.protocol.agent.MirrorStatus;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.ReceiverStatus;
+import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.ReplicaWork;
 import io.holdfast.protocol.agent.SenderStatus;
@@ -87,6 +88,37 @@ class ReplicationTest extends ReplicationRig {
         await().atMost(SOON).until(() -> !qemu("query-named-block-nodes").contains("holdfast-replica"));
         assertThat(qemu("query-named-block-nodes") + qemu("query-jobs")).doesNotContain("cut-");
         await().atMost(SOON).until(() -> !host.run("ss", "-ltn").contains(":7423"));
+    }
+
+    @Test
+    void dailyAndNamedPointsOutliveHourlyOnesAndTheirReceiver() throws Exception {
+        guestRuns();
+        send(DISKS);
+        String daily = fresh().getPoint().getId();
+        Receiving.Builder taking =
+                order.getReceivingsBuilder(0).setKeepEverySeconds(1).setKeep(1).setKeepDays(1000);
+        String dailyTag = kept(point -> point.getId().equals(daily)).getTag();
+        write(0, "-P 7 1M 4k");
+        fresh();
+        taking.getEditBuilder().setName("patch");
+        ReplicaPoint named = kept(point -> point.getName().equals("patch"));
+        taking.clearEdit();
+        write(0, "-P 8 1M 4k");
+        String last = fresh().getPoint().getId();
+        kept(point -> point.getId().equals(last));
+        stop(REPLICA, replicaRun, false);
+        receive(ReplicaWork.newBuilder().setHome(1));
+        kept(point -> point.getTag().equals(dailyTag));
+
+        taking.getEditBuilder().setTag(dailyTag);
+        await().atMost(SOON).until(() -> !status().toString().contains(dailyTag));
+        taking.setKeep(0).setKeepDays(0);
+        await().atMost(SOON).until(() -> status().getReceivers(0).getKeptList().equals(List.of(named)));
+        assertThat(settle(named.getId())).startsWith("settled: " + named.getId());
+        shell("qemu-io -c 'read -q -P 7 1M 4k' new-disk0");
+        assertThat(host.run("qemu-img", "snapshot", "-l", store + "/new-disk0"))
+                .contains(named.getTag())
+                .doesNotContain(dailyTag);
     }
 
     @Test

@@ -55,6 +55,7 @@ import io.holdfast.manager.rules.RulesFeature;
 import io.holdfast.manager.search.SearchFeature;
 import io.holdfast.manager.services.ServicesFeature;
 import io.holdfast.manager.sites.SitesFeature;
+import io.holdfast.manager.sites.retention.RetentionSetting;
 import io.holdfast.manager.snapshots.SnapshotsFeature;
 import io.holdfast.manager.status.ManagerIdentity;
 import io.holdfast.manager.status.Metrics;
@@ -119,11 +120,13 @@ record Features(
                 frame.clusters(), frame.calls(), frame.box(), frame.keys(), backupRecords, frame.workers());
         RemoteDisks remotes = new RemoteDisks(frame, imports);
         VolumesFeature volumes = VolumesFeature.add(frame, repositories, remotes);
+        RetentionSetting retention = new RetentionSetting(frame);
         ReplicaPlans replicas = SitesFeature.add(
                 frame,
                 volumes,
                 readiness,
                 backupRecords,
+                retention,
                 audit,
                 () -> people.forwarder().settings().retentionDays(),
                 identity.version());
@@ -161,7 +164,7 @@ record Features(
         // After all sources of alarms: one that is not listed yet would count as ended.
         NotifyFeature.add(frame, AlarmDesk.add(frame, story, management::status));
         if (settings.fourEyes()) {
-            FourEyesFeature.add(frame, people, backups.settings(), replicas);
+            FourEyesFeature.add(frame, people, backups.settings(), replicas, retention);
         }
         RestServer server = new RestServer(
                 settings.listen(),

@@ -120,6 +120,30 @@ class FourEyesSitesTest {
     }
 
     @Test
+    void oneKeepsMorePointsButOnlyTwoKeepFewer() throws Exception {
+        String vm = planWithoutPeer(sites.a);
+        String points = "/vms/" + vm + "/points";
+        try (RestClient person = new RestClient(site.manager.manager.restPort(), first)) {
+            assertThat(person.send("PATCH", "/replica-retention", "{\"days\": 7}")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(person.send("PATCH", "/replica-retention", "{\"days\": 6}")
+                            .code())
+                    .isEqualTo(WAITS);
+            agree("replica retention --hours 24 --days 6");
+
+            String id = person.post(points, "{\"name\": \"patch\"}")
+                    .body()
+                    .path("id")
+                    .asText();
+            assertThat(person.send("DELETE", points + "/" + id, "").code()).isEqualTo(WAITS);
+            assertThat(site.get("/replicas").toString()).contains(id);
+            agree("replica delete-point " + vm + " " + id);
+            assertThat(site.get("/replicas").toString()).doesNotContain(id);
+        }
+    }
+
+    @Test
     void oneVmIsRecoveredByTwoWhoMeanTheSame() throws Exception {
         String vm = planWithoutPeer(sites.a);
         Map.of(first, "{'withoutProof': true, 'newName': '', 'start': true}", second, "{'newName': 'other'}")

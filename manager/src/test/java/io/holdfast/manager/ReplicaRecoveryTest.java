@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.protocol.agent.Receiving;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -155,6 +156,43 @@ class ReplicaRecoveryTest {
         sites.awaitRpo(vm);
         sites.assertRunsOnlyAt(a, vm);
         assertThat(b.state("friday")).isEqualTo("running");
+    }
+
+    @Test
+    void onlyTheStandbyDecidesWhatIsKeptAndANameOutlivesThePlan() {
+        String vm = sites.replicated(a);
+        String points = "/vms/" + vm + "/points";
+        String clean = keepPoint(vm);
+        b.must("PATCH", "/replica-retention", "{'days': 7}");
+        a.must("PATCH", "/replica-retention", "{'hours': 1}");
+        assertThat(b.send("PATCH", "/replica-retention", "{'hours': 0}").status())
+                .isEqualTo(400);
+        assertThat(a.send("POST", points, "{'name': 'clean'}").code()).isEqualTo("site-no-replica");
+        String id = replica(b, vm).path("id").asText();
+        b.until(
+                "the order",
+                () -> hosts.receivings.get(id) instanceof Receiving its
+                        && its.getKeepDays() == 7
+                        && its.getKeep() == 24);
+        b.must(
+                "POST",
+                points,
+                "{'name': 'clean', 'point': '" + replica(b, vm).at("/kept/0/id").asText() + "'}");
+        assertThat(b.send("POST", points, "{'name': 'clean'}").code()).isEqualTo("site-point-name-taken");
+
+        hosts.knowsRetention = false;
+        b.until("the old agent", () -> TwoSites.replication(b, vm).toString().contains("site-only-hourly"));
+        assertThat(b.send("POST", points, "{'name': 'next'}").code()).isEqualTo("site-only-hourly");
+        assertThat(b.send("PATCH", "/replica-retention", "{'days': 8}").code()).isEqualTo("site-only-hourly");
+        hosts.knowsRetention = true;
+
+        delete(vm);
+        a.must("DELETE", "/recovery-plans/" + vm, "");
+        b.until("its leaving", () -> replica(b, vm).path("plan").asText().isEmpty());
+        b.replaceLeader();
+        assertThat(b.get("/replica-retention").path("days").asInt()).isEqualTo(7);
+        assertThat(replica(b, vm).at("/kept/0/name").asText()).isEqualTo("clean");
+        assertThat(recover(b, vm, clean)).isEqualTo("done");
     }
 
     @Test

@@ -73,7 +73,10 @@ class SiteCommandsTest {
         trials.type("recovery-plan switch-over shop --confirm shop", "RTO", "web");
         awaitRole(trials, "standby");
         trials.type("vm show web", "shop");
-        trials.type("replica list --points", "web", "shop", "west");
+        trials.type("replica retention --days 14", "24", "14");
+        trials.type("replica keep-point web patch", "web", "patch");
+        trials.type("replica list --points", "web", "shop", "west", "patch");
+        trials.type("replica delete-point web patch", "web", "patch");
         trials.type("replica recover web --as copy --start", "web");
         trials.awaitVm("copy", "running");
         awaitRole(trials, "standby");

@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import io.holdfast.core.Now;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.EndCause;
+import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.ReceiveReplica;
 import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;
@@ -32,6 +33,10 @@ final class TwinReplication {
     volatile boolean cut;
     /** Why no replica can be settled; empty: all can. */
     volatile String settleFailure = "";
+    /** False: as the agents of 0.3.0. */
+    volatile boolean knowsRetention = true;
+    /** The last order for each replica, by its id. */
+    final Map<String, Receiving> receivings = new ConcurrentHashMap<>();
     /** The start of each guest. */
     final List<StartVm> guests = new CopyOnWriteArrayList<>();
     /** The start of each run of a replica. */
@@ -75,6 +80,18 @@ final class TwinReplication {
                             .orElseGet(this::toKeep)
                             .addHolders(holder)
                             .build()));
+        }
+
+        void edit(PointEdit edit) {
+            if (edit.getName().isEmpty()) {
+                kept.removeIf(its -> its.getTag().equals(edit.getTag()));
+            } else if (!edit.getTag().isEmpty()) {
+                kept.replaceAll(its -> its.getTag().equals(edit.getTag())
+                        ? its.toBuilder().setName(edit.getName()).build()
+                        : its);
+            } else if (kept.stream().noneMatch(its -> its.getName().equals(edit.getName()))) {
+                kept.add(toKeep().setName(edit.getName()).build());
+            }
         }
 
         List<String> disks() {
@@ -153,7 +170,7 @@ final class TwinReplication {
     }
 
     synchronized ReplicationStatus.Builder order(Replicate order, TwinRuns host, Now now) {
-        ReplicationStatus.Builder status = ReplicationStatus.newBuilder();
+        ReplicationStatus.Builder status = ReplicationStatus.newBuilder().setKnowsRetention(knowsRetention);
         Map<Long, SiteLeaseOrder> leases = held.computeIfAbsent(host, _ -> new HashMap<>());
         leases.values().removeIf(lease -> lease.getVmIdsList().stream().noneMatch(host.running::containsKey));
         for (SiteLeaseOrder lease : order.getSiteLeasesList()) {
@@ -171,6 +188,8 @@ final class TwinReplication {
                     && host.runs(taking.getVmId(), journal.run.getVm().getRun())) {
                 journal.link = order.getLinksCount() == 0 ? SiteLink.getDefaultInstance() : order.getLinks(0);
                 journal.hold(taking.getHoldsMap());
+                journal.edit(taking.getEdit());
+                receivings.put(taking.getVmId(), taking);
                 var receiver = status.addReceiversBuilder()
                         .setVmId(taking.getVmId())
                         .setRun(journal.run.getVm().getRun())

@@ -99,6 +99,13 @@ final class Journal {
         record = next;
     }
 
+    /** Half of a copy stays free, for a failover must be able to keep the newest point. */
+    static void requireSpare(JournalRecord record) throws IOException {
+        if (record.getSerializedSize() > COPY_BYTES / 2 - PAGE) {
+            throw new IOException("the replica's journal can list no more points; delete some, or keep fewer");
+        }
+    }
+
     static ByteBuffer encode(JournalRecord record, int version) throws IOException {
         byte[] bytes = record.toByteArray();
         if (bytes.length > COPY_BYTES - HEAD_BYTES) {

@@ -1,22 +1,28 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.replica.JournalRecord;
 import io.holdfast.protocol.replica.KeptPoint;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The points that a replica keeps as snapshots. A tag counts as stale while only some volumes may have it, so a crash
  * leaves neither half a point nor a forgotten snapshot. Other snapshots are never touched.
  */
 final class KeptPoints {
+    private static final int SPANS_PER_DAY = 24;
+
     private final ReplicaDisks disks;
     private final Journal journal;
 
@@ -61,9 +67,49 @@ final class KeptPoints {
                 mark(hold.getValue(), kept -> kept.getPointBuilder().addHolders(hold.getKey()));
             }
         }
+        String name = order.getEdit().getName();
+        if (order.getEdit().getTag().isEmpty() && !name.isEmpty() && mayNameNewest(name)) {
+            Journal.requireSpare(journal.record());
+            mark("", kept -> kept.getPointBuilder().setName(name));
+        }
         if (due(order, wallMillis)) {
+            Journal.requireSpare(journal.record());
             mark("", kept -> kept.setChosenWallMillis(wallMillis));
         }
+    }
+
+    private boolean mayNameNewest(String name) {
+        return journal.record().getKeptList().stream()
+                        .noneMatch(kept -> kept.getPoint().getName().equals(name))
+                && find(journal.record().getPoint().getId())
+                        .map(ReplicaPoint::getName)
+                        .orElse("")
+                        .isEmpty();
+    }
+
+    /** Takes no room, so it also works on a full datastore. */
+    void edit(PointEdit edit) throws IOException {
+        JournalRecord.Builder next = journal.record().toBuilder();
+        for (KeptPoint.Builder kept : next.getKeptBuilderList()) {
+            if (kept.getPoint().getTag().equals(edit.getTag())) {
+                kept.getPointBuilder().setName(edit.getName());
+                if (edit.getName().isEmpty()) {
+                    kept.clearChosenWallMillis();
+                }
+            }
+        }
+        journal.store(next);
+    }
+
+    /** By count and not by age, so that nothing expires while no points arrive, or when a clock jumps. */
+    private List<KeptPoint> retained(Receiving order) {
+        long day = Math.max(1, order.getKeepEverySeconds() * 1000L * SPANS_PER_DAY);
+        SequencedMap<Long, KeptPoint> daily = new LinkedHashMap<>();
+        chosen().forEach(kept -> daily.putIfAbsent(kept.getChosenWallMillis() / day, kept));
+        return Stream.concat(
+                        chosen().reversed().stream().limit(Math.max(0, order.getKeep())),
+                        daily.reversed().values().stream().limit(Math.max(0, order.getKeepDays())))
+                .toList();
     }
 
     private boolean due(Receiving order, long wallMillis) {
@@ -98,8 +144,7 @@ final class KeptPoints {
 
     void expire(Receiving order) throws IOException {
         JournalRecord record = journal.record();
-        List<KeptPoint> recent =
-                chosen().reversed().stream().limit(Math.max(0, order.getKeep())).toList();
+        List<KeptPoint> retained = retained(order);
         JournalRecord.Builder next = record.toBuilder().clearKept();
         for (KeptPoint kept : record.getKeptList()) {
             ReplicaPoint point = kept.getPoint();
@@ -107,7 +152,7 @@ final class KeptPoints {
                     point.getHoldersList().stream().filter(order::containsHolds).toList();
             boolean startsFrom =
                     !record.getWhole() && point.getId().equals(record.getPoint().getId());
-            if (startsFrom || recent.contains(kept) || !holders.isEmpty()) {
+            if (startsFrom || retained.contains(kept) || !point.getName().isEmpty() || !holders.isEmpty()) {
                 next.addKept(kept.toBuilder()
                         .setPoint(point.toBuilder().clearHolders().addAllHolders(holders)));
             } else {

@@ -115,7 +115,8 @@ final class Replica {
         next.clearPending().clearWhole().clearDisks().clearPoint().setFellBack(true);
         if (next.getKeptCount() > 0) {
             ReplicaPoint last = next.getKeptList().getLast().getPoint();
-            next.setPoint(last.toBuilder().clearTag().clearHolders()).setCutWallMillis(last.getCutWallMillis());
+            next.setPoint(last.toBuilder().clearTag().clearHolders().clearName())
+                    .setCutWallMillis(last.getCutWallMillis());
         }
     }
 
@@ -236,12 +237,13 @@ final class Replica {
                 .orElse(DiskState.newBuilder().setDiskId(disk).build());
     }
 
-    private JournalRecord.Builder with(List<DiskState> changed) {
+    private JournalRecord.Builder with(List<DiskState> changed) throws IOException {
         JournalRecord.Builder next = fromSender().clearDisks();
         record().getDisksList().stream()
                 .filter(disk -> !ids(changed).contains(disk.getDiskId()))
                 .forEach(next::addDisks);
-        return next.addAllDisks(changed);
+        Journal.requireSpare(next.addAllDisks(changed).build());
+        return next;
     }
 
     static List<String> ids(List<DiskState> states) {
@@ -362,6 +364,7 @@ final class Replica {
         } else {
             next.setPending(journal.seal().addAllDiskIds(ids));
         }
+        Journal.requireSpare(next.build());
         opening = null;
         journal.store(next);
     }
@@ -408,6 +411,7 @@ final class Replica {
     }
 
     void keep(Receiving order) throws IOException {
+        kept.edit(order.getEdit());
         try {
             applyPending();
             kept.follow(order, wallMillis.getAsLong());
@@ -432,7 +436,7 @@ final class Replica {
             kept.revertTo(snapshot);
             point = id.equals(point.getId())
                     ? point
-                    : snapshot.toBuilder().clearTag().clearHolders().build();
+                    : snapshot.toBuilder().clearTag().clearHolders().clearName().build();
         }
         deleteStaleIfItFits();
         journal.store(atHome(record().toBuilder(), work)

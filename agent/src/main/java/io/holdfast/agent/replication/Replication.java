@@ -79,6 +79,7 @@ public final class Replication {
     /** Takes an order, and tells how things stand. */
     public synchronized CommandResult replicate(Command command) {
         ReplicationStatus.Builder status = ReplicationStatus.newBuilder()
+                .setKnowsRetention(true)
                 .addAllSiteLeases(
                         parts.leases().sites().take(command.getReplicate().getSiteLeasesList()));
         Replicate order = command.getReplicate().toBuilder().clearSiteLeases().build();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.testing.Releases;
+import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.ReplicaWork;
 import io.holdfast.protocol.agent.Replicate;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +79,23 @@ class ReleasedReplicaTest {
 
         assertThat(order.toString()).contains("payroll-disk0").doesNotContainPattern("(?m)^ *\\d+[: ]");
         assertThat(order.getLinks(0).getPeer()).isEqualTo("west");
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicas")
+    void itsHourlyPointStaysAsADailyOne(Path archive) throws Exception {
+        JournalRecord record = open(archive);
+        long nextWeek = record.getCutWallMillis() + Duration.ofDays(7).toMillis();
+
+        new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> nextWeek)
+                .keep(Receiving.newBuilder()
+                        .setKeepEverySeconds(3600)
+                        .setKeep(1)
+                        .setKeepDays(2)
+                        .build());
+
+        assertThat(settle(record.getKept(0).getPoint().getId())).startsWith("settled: ");
+        assertBlocks(17, 17);
     }
 
     private JournalRecord open(Path archive) throws Exception {

@@ -3,6 +3,7 @@ package io.holdfast.agent.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.ReplicaWork;
@@ -121,6 +122,48 @@ class ReplicaTest {
         assertThat(open().record().getKeptList())
                 .extracting(kept -> kept.getPoint().getId())
                 .containsExactly("7", "8");
+    }
+
+    @Test
+    void dailyAndNamedPointsOutliveAFloodAndAWrongClock() throws IOException {
+        Receiving order = TWO_HOURS.toBuilder().setKeepDays(2).build();
+        Replica replica = open();
+        for (int hour = 1; hour <= 60; hour++, now += HOUR) {
+            send(replica, hour, false);
+            replica.keep(hour == 5 || hour == 6 ? edit(order, "", "patch") : order);
+        }
+        for (int point = 61; point < 120; point++) {
+            toldMillis = point * 24 * HOUR;
+            send(replica, point, point % 2 == 0);
+            replica.keep(order);
+        }
+        assertThat(open().record().getKeptList())
+                .extracting(kept -> kept.getPoint().getId())
+                .containsExactly("5", "24", "48", "60", "61");
+        replica.keep(edit(order, replica.record().getKept(1).getPoint().getTag(), "clean"));
+        replica.keep(edit(TWO_HOURS, replica.record().getKept(0).getPoint().getTag(), ""));
+        assertThat(open().record().getKeptList())
+                .extracting(kept -> kept.getPoint().getId())
+                .containsExactly("24", "60", "61");
+        assertThat(settle("24")).isEqualTo(24);
+    }
+
+    @Test
+    void aSenderLeavesRoomInTheRecordForAFailover() throws IOException {
+        Replica replica = withKeptAndPendingPoint();
+        replica.open(Opening.newBuilder().addAllDisks(states()).build());
+        PointMade large = PointMade.newBuilder()
+                .setPoint(ReplicaPoint.newBuilder().setId("3"))
+                .addAllDisks(states("3".repeat(Journal.COPY_BYTES / 3)))
+                .build();
+        assertThatThrownBy(() -> replica.commit(large)).hasMessageContaining("no more points");
+        assertThat(settle("1")).isOne();
+    }
+
+    private static Receiving edit(Receiving order, String tag, String name) {
+        return order.toBuilder()
+                .setEdit(PointEdit.newBuilder().setTag(tag).setName(name))
+                .build();
     }
 
     @Test

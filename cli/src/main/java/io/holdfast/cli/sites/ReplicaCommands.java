@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast replica …}. */
-@Command(name = "replica", description = "Recover single VMs of a peer site, with or without their plan")
+@Command(name = "replica", description = "Recover single VMs of a peer site, and manage their points")
 public final class ReplicaCommands implements Runnable {
     private final Holdfast root;
 
@@ -28,7 +28,7 @@ public final class ReplicaCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: list or recover");
+        throw root.wrong("say what to do: list, recover, retention, keep-point or delete-point");
     }
 
     @Command(name = "list", description = "The replicas at this site, also those without a plan")
@@ -37,18 +37,95 @@ public final class ReplicaCommands implements Runnable {
                     boolean all) {
         Session session = root.session();
         return session.show(session.api().get("/replicas"), Api.ListReplicasAnswer::new, answer -> {
-            Table table = session.table("name", "recoveryPlan", "peerSite", all ? "point" : "newestPoint");
+            Table table = session.table("name", "recoveryPlan", "peerSite", all ? "point" : "newestPoint", "pointName");
             for (Api.Replica replica : answer.items()) {
-                List<Cell> points = replica.points().isEmpty()
-                        ? List.of(View.value(replica.whole() ? session.words().of("replica.whole") : ""))
-                        : replica.points().stream().map(View::time).toList();
-                for (Cell point : all ? points : List.of(points.getLast())) {
+                List<String> points = replica.points().isEmpty() ? List.of("") : replica.points();
+                for (String at : all ? points : List.of(points.getLast())) {
+                    Cell point = replica.whole() ? View.value(session.words().of("replica.whole")) : View.time(at);
+                    String name = replica.kept().stream()
+                            .filter(kept -> kept.at().equals(at))
+                            .map(Api.KeptPoint::name)
+                            .findFirst()
+                            .orElse("");
                     table.row(
-                            View.value(replica.name()), View.value(replica.plan()), View.value(replica.site()), point);
+                            View.value(replica.name()),
+                            View.value(replica.plan()),
+                            View.value(replica.site()),
+                            point,
+                            View.value(name));
                 }
             }
             table.print(session.terminal(), session.words().of("none.replicas"));
         });
+    }
+
+    @Command(name = "retention", description = "Shows or sets for how long this site keeps the points of its replicas")
+    int retention(
+            @Option(names = "--hours", paramLabel = "N", description = "Of hourly points: 1 to 72") @Nullable
+                    Integer hours,
+            @Option(names = "--days", paramLabel = "N", description = "Of daily points: 0 to 31") @Nullable
+                    Integer days) {
+        Session session = root.session();
+        String answer = hours == null && days == null
+                ? session.api().get("/replica-retention")
+                : session.api()
+                        .patch(
+                                "/replica-retention",
+                                new Api.ReplicaRetention()
+                                        .hours(hours)
+                                        .days(days)
+                                        .json());
+        Api.ReplicaRetention now = Json.parse(answer, Api.ReplicaRetention::new);
+        return session.done(answer, "replica.retention", View.text(now.hours()), View.text(now.days()));
+    }
+
+    @Command(name = "keep-point", description = "Keeps a point under a name, until it is deleted")
+    int keepPoint(
+            @Parameters(paramLabel = "VM") String vm,
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--at",
+                            paramLabel = "TIME",
+                            description = "Of an older point, as it is listed. Default: the newest")
+                    @Nullable
+                    String at) {
+        Session session = root.session();
+        Api.NamePointRequest body =
+                new Api.NamePointRequest().name(name).point(at == null ? null : pointId(session, vm, at));
+        String answer = session.api().post(ApiClient.path("vms", vm, "points"), body.json());
+        return session.done(
+                answer,
+                "replica.pointKept",
+                vm,
+                View.instant(Json.parse(answer, Api.KeptPoint::new).at()),
+                name);
+    }
+
+    @Command(name = "delete-point", description = "Deletes a kept point for good")
+    int deletePoint(
+            @Parameters(paramLabel = "VM") String vm,
+            @Parameters(paramLabel = "POINT", description = "Its name, its time as it is listed, or its id")
+                    String point) {
+        Session session = root.session();
+        session.api().delete(ApiClient.path("vms", vm, "points", pointId(session, vm, point)));
+        return session.removed("replica.pointDeleted", vm, point);
+    }
+
+    private String pointId(Session session, String vm, String typed) {
+        String id = session.api().read(ApiClient.path("vms", vm), Api.Vm::new).id();
+        List<String> found = session.api().read("/replicas", Api.ListReplicasAnswer::new).items().stream()
+                .filter(replica -> replica.id().equals(id))
+                .flatMap(replica -> replica.kept().stream())
+                .filter(kept -> List.of(kept.id(), kept.name(), kept.at(), View.instant(kept.at()))
+                        .contains(typed))
+                .map(Api.KeptPoint::id)
+                .distinct()
+                .toList();
+        if (typed.isEmpty() || found.size() != 1) {
+            throw root.wrong("'" + typed + "' is not one kept point of " + vm
+                    + "; see replica list --points, and --json for ids");
+        }
+        return found.getFirst();
     }
 
     @Command(

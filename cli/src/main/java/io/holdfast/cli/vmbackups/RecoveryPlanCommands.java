@@ -92,7 +92,7 @@ public final class RecoveryPlanCommands implements Runnable {
     @Command(name = "show", description = "One plan: its RPO, the points of each VM, and the reports of its runs")
     int showOne(
             @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--points", description = "List every hourly point") boolean points) {
+            @Option(names = "--points", description = "List every kept point") boolean points) {
         Session session = root.session();
         Api.RecoveryPlan found = require(session, name);
         onlyWithSite(replicates(found), "--points", points);

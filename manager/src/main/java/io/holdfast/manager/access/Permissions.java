@@ -133,6 +133,10 @@ public final class Permissions {
             operator          POST   /vms/{vm}/actions/encrypt                       cluster  one
             viewer            GET    /replicas                                       cluster
             administrator     POST   /vms/{vm}/actions/recover                       cluster  two
+            administrator     POST   /vms/{vm}/points                                cluster  one
+            administrator     DELETE /vms/{vm}/points/{point}                        cluster  two
+            viewer            GET    /replica-retention
+            administrator     PATCH  /replica-retention                                       two-if
             administrator     POST   /site-leases/{lease}/actions/thaw                        two
             viewer            GET    /recovery-reports
             viewer            GET    /peer-sites

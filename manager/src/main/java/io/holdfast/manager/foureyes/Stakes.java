@@ -24,6 +24,8 @@ import io.holdfast.manager.clusters.ClusterChange;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.sites.retention.Retention;
+import io.holdfast.manager.sites.retention.RetentionSetting;
 import io.holdfast.manager.store.AuditSettings;
 import io.holdfast.manager.store.RequestJson;
 import io.holdfast.manager.view.Fields;
@@ -63,6 +65,7 @@ public final class Stakes {
                     "POST /recovery-plans/{plan}/actions/confirm-home",
                     "recovery-plan confirm-home {plan} --confirm {plan}"),
             entry("POST /site-leases/{lease}/actions/thaw", "recovery-plan thaw {lease} --confirm {lease}"),
+            entry("DELETE /vms/{vm}/points/{point}", "replica delete-point {vm} {point}"),
             entry("PUT /encryption/recovery-key", "encryption confirm-recovery-key"),
             entry("DELETE /encryption/key-server", "encryption remove-key-server"),
             entry("DELETE /hosts/{host}", "host remove {host}"),
@@ -83,6 +86,7 @@ public final class Stakes {
             entry("POST /recovery-plans/{plan}/actions/recover", Stakes::recovery),
             entry("POST /recovery-plans/{plan}/actions/failover", Stakes::failover),
             entry("POST /vms/{vm}/actions/recover", Stakes::replica),
+            entry("PATCH /replica-retention", Stakes::retention),
             entry("DELETE /recovery-plans/{plan}", Stakes::planRemoval),
             entry("POST /clusters", Stakes::newCluster),
             entry("PATCH /clusters/{cluster}", Stakes::cluster),
@@ -99,12 +103,19 @@ public final class Stakes {
     private final Directory directory;
     private final BackupSettingsRoutes backups;
     private final ReplicaPlans replicas;
+    private final RetentionSetting retention;
     private final AuditForwarder audit;
 
-    public Stakes(Directory directory, BackupSettingsRoutes backups, ReplicaPlans replicas, AuditForwarder audit) {
+    public Stakes(
+            Directory directory,
+            BackupSettingsRoutes backups,
+            ReplicaPlans replicas,
+            RetentionSetting retention,
+            AuditForwarder audit) {
         this.directory = directory;
         this.backups = backups;
         this.replicas = replicas;
+        this.retention = retention;
         this.audit = audit;
     }
 
@@ -309,6 +320,16 @@ public final class Stakes {
         return new Stake(
                 named(context, "holdfast replica recover {vm}") + options,
                 JsonNodeFactory.instance.objectNode().put("options", options));
+    }
+
+    private @Nullable Stake retention(Context context) {
+        Retention before = retention.get();
+        Retention wanted = before.changedBy(Fields.of(context.body()));
+        return wanted.keepsLessThan(before)
+                ? new Stake(
+                        "holdfast replica retention --hours " + wanted.hours() + " --days " + wanted.days(),
+                        body(context).put("hours", wanted.hours()).put("days", wanted.days()))
+                : null;
     }
 
     private @Nullable Stake planRemoval(Context context) {

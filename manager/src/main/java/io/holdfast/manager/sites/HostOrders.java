@@ -19,8 +19,10 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.pki.OneTimeTls;
 import io.holdfast.manager.sites.peers.Pairing;
 import io.holdfast.manager.sites.peers.PeerSite;
+import io.holdfast.manager.sites.retention.Retention;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.agent.Replicate;
 import io.holdfast.protocol.agent.ReplicationStatus;
@@ -40,8 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells each host what it is to send and to take, and learns from its answer how that goes. */
 final class HostOrders {
-    static final Duration KEEP_EVERY = Duration.ofHours(1);
-    static final int KEEP = 24;
+    private static final Duration KEEP_EVERY = Duration.ofHours(1);
 
     private static final int SHORTEST_INTERVAL_MILLIS = 5000;
     private static final int POINTS_PER_RPO = 12;
@@ -130,12 +131,15 @@ final class HostOrders {
                 orders.apply(host.id()).addSendings(sending);
             }
         } else if (vm.part().role() == Replica.Role.RECEIVING && placement != null && placement.live()) {
+            Retention retention = sites.retention().get();
             orders.apply(placement.host())
                     .addReceivingsBuilder()
                     .setVmId(vm.id().value())
                     .setPeer(plan.peer())
                     .setKeepEverySeconds(Math.toIntExact(KEEP_EVERY.toSeconds()))
-                    .setKeep(KEEP)
+                    .setKeep(retention.hours())
+                    .setKeepDays(retention.days())
+                    .setEdit(sites.sights().edits.getOrDefault(vm.id(), PointEdit.getDefaultInstance()))
                     .putAllHolds(ReplicaDrills.holds(sites, vm));
         }
     }
@@ -246,6 +250,9 @@ final class HostOrders {
         switch (sites.frame().calls().work(state, host, command, ANSWER)) {
             case HostCalls.Work.Done done -> {
                 taken.put(host.id(), new Sights.Seen<>(order, askedNanos));
+                sites.sights()
+                        .knowsRetention
+                        .put(host.id(), done.result().getReplication().getKnowsRetention());
                 leases.learn(host.id(), done.result().getReplication().getSiteLeasesList(), askedNanos);
                 learn(order, done.result().getReplication(), members, askedNanos);
             }

@@ -176,8 +176,8 @@ final class PlanKeeper {
 
     /** Only those that a switch-over has turned into snapshots. After a failover they may be all that is left. */
     private void expirePoints(Plan plan) {
-        long limit = sites.frame().wallMillis()
-                - HostOrders.KEEP_EVERY.multipliedBy(HostOrders.KEEP).toMillis();
+        long limit =
+                sites.frame().wallMillis() - sites.retention().get().longest().toMillis();
         // By this site's clock: the peer dates the points, and can order a switch-over.
         Set<String> tags = sites.records().runs(plan.id()).stream()
                 .filter(run -> run.orderedMillis() < limit)

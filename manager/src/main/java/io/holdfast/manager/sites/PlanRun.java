@@ -57,7 +57,7 @@ public record PlanRun(
      *
      * @param id empty: the newest
      * @param lostMillis -1: not known
-     * @param kept the tags of the hourly points that may be deleted when their day is over
+     * @param kept the tags of the points without a name, which may be deleted when the retention is over
      */
     public record Point(String id, long wallMillis, long lostMillis, List<String> kept) {}
 

@@ -83,6 +83,11 @@ record PlanView(Sites sites, SiteLeases leases) {
         return Stream.of(
                         ofPeer(sights, plan),
                         sights.trouble(plan.id()),
+                        !plan.home().here()
+                                        && sights.withoutRetention(plan.state()) instanceof Words why
+                                        && sites.retention().get().days() > 0
+                                ? why
+                                : null,
                         sights.trouble(SiteLeases.subject(plan)),
                         plan.home().here()
                                 ? SiteText.heard(sights.word(plan).getNoRoom())

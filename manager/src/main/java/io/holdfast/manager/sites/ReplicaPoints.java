@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.AuditedRequest;
+import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.util.HashMap;
 import java.util.List;
@@ -29,8 +30,10 @@ public final class ReplicaPoints {
 
     /**
      * Where a VM comes from that has left its plan, and the points that it had then. No receiver runs without a plan.
+     *
+     * @param names by the ids of the points
      */
-    public record Left(String plan, long home, String peer, List<PlanRun.Point> points) {}
+    public record Left(String plan, long home, String peer, List<PlanRun.Point> points, Map<String, String> names) {}
 
     private final Sites sites;
     private final Plan plan;
@@ -110,6 +113,19 @@ public final class ReplicaPoints {
         return sites.left(vm) instanceof Left left ? left.points() : List.of();
     }
 
+    /** By the ids of the points. */
+    static Map<String, String> names(Sites sites, Vm vm) {
+        ReceiverStatus status = sites.sights().receiver(vm);
+        if (status.getPort() == 0 && sites.left(vm) instanceof Left left) {
+            return left.names();
+        }
+        Map<String, String> names = new HashMap<>();
+        status.getKeptList().stream()
+                .filter(kept -> !kept.getName().isEmpty())
+                .forEach(kept -> names.put(kept.getId(), kept.getName()));
+        return names;
+    }
+
     /** Whether its receiver has yet to tell this leader its points. */
     boolean awaited(Vm vm) {
         return vm.part().role() == Replica.Role.RECEIVING
@@ -120,8 +136,9 @@ public final class ReplicaPoints {
     /** Before these leave the plan. */
     void noteLeaving(List<Vm> vms) {
         Map<String, Left> all = new HashMap<>();
-        vms.forEach(vm ->
-                all.put(vm.id().value(), new Left(plan.id(), plan.home().number(), plan.peer(), known(sites, vm))));
+        vms.forEach(vm -> all.put(
+                vm.id().value(),
+                new Left(plan.id(), plan.home().number(), plan.peer(), known(sites, vm), names(sites, vm))));
         if (!all.isEmpty()) {
             AuditedRequest.aside(() -> {
                 sites.records().putAll(SiteRecords.LEFT, all);

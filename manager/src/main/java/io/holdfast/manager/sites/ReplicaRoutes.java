@@ -1,7 +1,9 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.api.Api;
+import io.holdfast.core.State;
 import io.holdfast.core.decision.request.ReplicaGuard;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.engine.Answer;
@@ -10,21 +12,33 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.retention.Retention;
 import io.holdfast.manager.tasks.Progress;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.work.Jobs;
+import io.holdfast.protocol.agent.PointEdit;
+import io.holdfast.protocol.agent.ReceiverStatus;
+import io.holdfast.protocol.agent.ReplicaPoint;
 import io.javalin.http.Context;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists replicas, and takes the order to recover one. */
+/** Lists replicas, and takes the orders to recover one and to keep or delete its points. */
 final class ReplicaRoutes {
     static final String RECOVER = "/vms/{vm}/actions/recover";
+
+    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Duration CONFIRMATION = Duration.ofSeconds(60);
 
     private final Sites sites;
     private final Map<String, Progress> shown = new ConcurrentHashMap<>();
@@ -50,7 +64,14 @@ final class ReplicaRoutes {
                         routes.shown.remove(task.id());
                     }
                 }));
-        sites.frame().serve(List.of(Route.get("/replicas", routes::list), Route.post(RECOVER, routes::order)));
+        sites.frame()
+                .serve(List.of(
+                        Route.get("/replicas", routes::list),
+                        Route.post(RECOVER, routes::order),
+                        Route.post("/vms/{vm}/points", routes::namePoint),
+                        Route.delete("/vms/{vm}/points/{point}", routes::deletePoint),
+                        Route.get("/replica-retention", routes::retention),
+                        Route.patch("/replica-retention", routes::changeRetention)));
     }
 
     private void list(Context context) {
@@ -77,9 +98,142 @@ final class ReplicaRoutes {
                 .plan(sites.plan(vm.part().plan()) instanceof Plan plan ? plan.name() : "")
                 .site(ReplicaRecovery.peer(sites, vm))
                 .whole(!ReplicaGuard.torn(vm))
+                .kept(kept(vm))
                 .points(ReplicaPoints.known(sites, vm).stream()
                         .flatMap(point -> Stream.ofNullable(Texts.instant(point.wallMillis())))
                         .toList());
+    }
+
+    private List<Api.KeptPoint> kept(Vm vm) {
+        ReceiverStatus status = sites.sights().receiver(vm);
+        Map<String, String> names = ReplicaPoints.names(sites, vm);
+        return status.getPort() != 0
+                ? status.getKeptList().stream().map(ReplicaRoutes::pointView).toList()
+                : ReplicaPoints.known(sites, vm).stream()
+                        .map(point -> new Api.KeptPoint()
+                                .id(point.id())
+                                .at(Texts.instant(point.wallMillis()))
+                                .name(names.getOrDefault(point.id(), "")))
+                        .toList();
+    }
+
+    private static Api.KeptPoint pointView(ReplicaPoint point) {
+        return new Api.KeptPoint()
+                .id(point.getId())
+                .at(Texts.instant(point.getCutWallMillis()))
+                .name(point.getName());
+    }
+
+    private void retention(Context context) {
+        Retention now = sites.retention().get();
+        Answers.json(context, new Api.ReplicaRetention().hours(now.hours()).days(now.days()));
+    }
+
+    private void changeRetention(Context context) {
+        Retention before = sites.retention().get();
+        Retention wanted = before.changedBy(Fields.of(context.body()));
+        if (wanted.days() > before.days()) {
+            sites.frame().clusters().states().forEach(this::requireUpgraded);
+        }
+        sites.retention().set(wanted);
+        retention(context);
+    }
+
+    private void requireUpgraded(State state) {
+        if (sites.sights().withoutRetention(state) instanceof Words why) {
+            throw SiteText.refusalWith(409, why);
+        }
+    }
+
+    private Vm receiving(Context context) {
+        Directory.Found<Vm> found = sites.frame().directory().vm(context.pathParam("vm"));
+        Vm vm = found.thing();
+        if (!vm.onStandby()) {
+            throw SiteText.NO_REPLICA.refusal(vm.name());
+        }
+        if (vm.part().role() != Replica.Role.RECEIVING
+                || sites.sights().receiver(vm).getPort() == 0) {
+            throw SiteText.NOT_RECEIVING.refusal(vm.name());
+        }
+        requireUpgraded(found.loop().state());
+        return vm;
+    }
+
+    private static Optional<ReplicaPoint> find(
+            ReceiverStatus status, Function<ReplicaPoint, String> field, String value) {
+        return status.getKeptList().stream()
+                .filter(point -> field.apply(point).equals(value))
+                .findFirst();
+    }
+
+    private void namePoint(Context context) throws InterruptedException {
+        Vm vm = receiving(context);
+        Fields fields = Fields.of(context.body());
+        String name = fields.text("name");
+        String id = fields.text("point", "");
+        fields.end();
+        RecoveryPlanJson.require(name.matches("[A-Za-z][A-Za-z0-9._-]{0,30}"), "name", "before-patch");
+        ReceiverStatus status = sites.sights().receiver(vm);
+        ReplicaPoint point = find(
+                        status,
+                        ReplicaPoint::getId,
+                        id.isEmpty() ? status.getPoint().getId() : id)
+                .orElse(ReplicaPoint.getDefaultInstance());
+        if (!status.hasPoint() || (!id.isEmpty() && point.getTag().isEmpty())) {
+            throw SiteText.POINT_UNKNOWN.refusal(vm.name());
+        }
+        if (find(status, ReplicaPoint::getName, name).isPresent()) {
+            throw SiteText.POINT_NAME_TAKEN.refusal(vm.name(), name);
+        }
+        if (!point.getName().isEmpty()) {
+            throw SiteText.POINT_NAMED.refusal(vm.name(), point.getName());
+        }
+        if (ReplicaPoints.names(sites, vm).size() >= Retention.MOST_NAMED) {
+            throw SiteText.MANY_NAMED.refusal(vm.name(), Retention.MOST_NAMED);
+        }
+        PointEdit.Builder edit = PointEdit.newBuilder().setName(name).setTag(id.isEmpty() ? "" : point.getTag());
+        ReceiverStatus after =
+                carryOut(vm, edit, now -> find(now, ReplicaPoint::getName, name).isPresent());
+        Answers.json(context, pointView(find(after, ReplicaPoint::getName, name).orElseThrow()));
+    }
+
+    /** The newest point can only lose its name. */
+    private void deletePoint(Context context) throws InterruptedException {
+        Vm vm = receiving(context);
+        ReceiverStatus status = sites.sights().receiver(vm);
+        ReplicaPoint point = find(status, ReplicaPoint::getId, context.pathParam("point"))
+                .orElseThrow(() -> SiteText.refusalWith(404, SiteText.POINT_UNKNOWN.of(vm.name())));
+        boolean newest = point.getId().equals(status.getPoint().getId());
+        if (point.getHoldersCount() > 0 || (newest && point.getName().isEmpty())) {
+            throw SiteText.POINT_IN_USE.refusal(vm.name());
+        }
+        var _ = carryOut(
+                vm,
+                PointEdit.newBuilder().setTag(point.getTag()),
+                now -> find(now, ReplicaPoint::getTag, point.getTag())
+                        .map(its -> newest && its.getName().isEmpty())
+                        .orElse(true));
+        context.status(204);
+    }
+
+    /** An edit is not stored: done much later, it would name another point than the person has meant. */
+    private ReceiverStatus carryOut(Vm vm, PointEdit.Builder edit, Predicate<ReceiverStatus> done)
+            throws InterruptedException {
+        if (sites.sights().edits.putIfAbsent(vm.id(), edit.build()) != null) {
+            throw SiteText.POINTS_BUSY.refusal(vm.name());
+        }
+        try {
+            for (long looks = CONFIRMATION.dividedBy(LOOK); looks > 0 && sites.leads(); looks--) {
+                sites.frame().workers().sleep(LOOK);
+                ReceiverStatus now = sites.sights().receiver(vm);
+                if (now.hasPoint() && done.test(now)) {
+                    return now;
+                }
+            }
+            throw SiteText.POINT_UNCONFIRMED.refusal(vm.name());
+        } finally {
+            sites.sights().edits.remove(vm.id());
+        }
     }
 
     private void order(Context context) {

@@ -1,10 +1,14 @@
 package io.holdfast.manager.sites;
 
+import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.Workers;
+import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
@@ -29,6 +33,11 @@ final class Sights {
 
     /** The newest point of a VM, and what a failover to it would lose now. */
     record Point(String id, long wallMillis, long ageMillis) {}
+
+    /** What a person waits for, by replica. */
+    final Map<VmId, PointEdit> edits = new ConcurrentHashMap<>();
+
+    final Map<HostId, Boolean> knowsRetention = new ConcurrentHashMap<>();
 
     private final Workers workers;
     private final Map<String, Seen<SiteWord>> words = new ConcurrentHashMap<>();
@@ -133,6 +142,16 @@ final class Sights {
     void keepOnly(List<Vm> members) {
         Set<String> keys = members.stream().map(Sights::key).collect(Collectors.toSet());
         Stream.of(senders, receivers, points).forEach(all -> all.keySet().retainAll(keys));
+    }
+
+    /** Any host of the cluster may get a receiver. Null: none is known to be too old for daily and named points. */
+    @Nullable
+    Words withoutRetention(State state) {
+        return state.hosts().values().stream()
+                .filter(host -> !knowsRetention.getOrDefault(host.id(), true))
+                .map(host -> SiteText.ONLY_HOURLY.of(host.name()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Empty unless it is fresh. */

@@ -172,6 +172,22 @@ enum SiteText {
     NO_SUCH_POINT(
             "{0} has no known point up to that time. Choose one of holdfast replica list --points, or name no time.",
             "{0} 在该时刻之前没有已知的恢复点。请从 holdfast replica list --points 中选择，或不指定时刻。"),
+    ONLY_HOURLY("The agent of host {0} keeps only hourly points. Upgrade it.", "主机 {0} 的代理只能保留每小时恢复点。请升级该代理。"),
+    NOT_RECEIVING(
+            "No host receives {0} at this site, so its points stay as they are. Its plan says why. Without a plan, recover or delete the whole replica.",
+            "本站点没有主机在接收 {0}，因此其恢复点保持不变。原因请查看其计划。如果没有计划，请恢复或删除整个容灾副本。"),
+    POINT_UNKNOWN(
+            "{0} keeps no such point. See holdfast replica list --points.",
+            "{0} 没有保留这样的恢复点。请查看 holdfast replica list --points。"),
+    POINT_NAME_TAKEN("A point of {0} is named {1} already. Choose another name.", "{0} 已有名为 {1} 的恢复点。请改用其他名称。"),
+    POINT_NAMED("That point of {0} is kept as {1} already. Use that name.", "{0} 的该恢复点已保存为 {1}。请使用该名称。"),
+    MANY_NAMED("{0} has {1} named points. Delete one first.", "{0} 已有 {1} 个命名恢复点。请先删除一个。"),
+    POINT_IN_USE(
+            "That point of {0} is its newest, or a drill uses it. Delete it later.", "{0} 的该恢复点是最新恢复点，或正被演练使用。请稍后再删除。"),
+    POINTS_BUSY("Another point of {0} is being changed. Try again.", "{0} 的另一个恢复点正在更改。请重试。"),
+    POINT_UNCONFIRMED(
+            "The host of {0} has not confirmed that. See holdfast replica list --points, and the problems of the plan.",
+            "{0} 所在的主机尚未确认该操作。请查看 holdfast replica list --points 和该计划的问题。"),
     VM_NAME_TAKEN("A VM is named {0} already. Choose another name.", "已有名为 {0} 的虚拟机。请改用其他名称。"),
     STANDBY_ALONE(
             "{0} does not answer. If it is lost, fail over first. After a forced removal, the replicas can only be recovered one by one.",

@@ -12,6 +12,7 @@ import io.holdfast.manager.folders.FolderTree;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.retention.RetentionSetting;
 import io.holdfast.manager.sites.verification.Member;
 import io.holdfast.manager.sites.verification.Verifications;
 import io.holdfast.manager.tasks.TaskKind;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What all parts of replication work with. */
-record Sites(Frame frame, SiteRecords records, Sights sights, Definitions definitions, Verifications verifications) {
+record Sites(Frame frame, SiteRecords records, Sights sights, Definitions definitions, Verifications verifications, RetentionSetting retention) {
     ClusterLoop loop(ClusterId cluster) {
         return frame.clusters().all().stream()
                 .filter(loop -> loop.cluster().equals(cluster))

@@ -6,6 +6,7 @@ import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.readiness.ReadinessDesk;
+import io.holdfast.manager.sites.retention.RetentionSetting;
 import io.holdfast.manager.sites.verification.Verifications;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.volumes.VolumesFeature;
@@ -30,12 +31,13 @@ public final class SitesFeature {
             VolumesFeature volumes,
             ReadinessDesk readiness,
             BackupRecords backups,
+            RetentionSetting retention,
             AuditTrail audit,
             IntSupplier retentionDays,
             String version) {
         SiteRecords records = new SiteRecords(frame);
         Sites sites = new Sites(
-                frame, records, new Sights(frame.workers()), new Definitions(records), new Verifications(frame));
+                frame, records, new Sights(frame.workers()), new Definitions(records), new Verifications(frame), retention);
         Predicate<String> isBackupPlan =
                 name -> backups.current().all(BackupRecords.PLAN).containsKey(name);
         SiteLeases leases = new SiteLeases(sites);

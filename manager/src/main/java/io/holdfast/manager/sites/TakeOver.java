@@ -97,6 +97,7 @@ final class TakeOver implements PlanRuns.Course {
                 .orElse(SwitchOverWord.Line.getDefaultInstance());
         List<String> kept = entry.vm() instanceof Vm vm
                 ? sites.sights().receiver(vm).getKeptList().stream()
+                        .filter(point -> point.getName().isEmpty())
                         .map(ReplicaPoint::getTag)
                         .toList()
                 : List.of();

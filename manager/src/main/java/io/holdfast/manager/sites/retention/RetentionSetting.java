@@ -1,0 +1,26 @@
+package io.holdfast.manager.sites.retention;
+
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.records.RecordKind;
+import io.holdfast.manager.records.Records;
+import java.util.List;
+
+/** One for the whole site. It is no part of a plan, a VM or a pairing, because a peer can end each of those. */
+public final class RetentionSetting {
+    private static final RecordKind<Retention> KIND = new RecordKind<>("replica-retention", Retention.class);
+    private static final String ID = "site";
+
+    private final Records records;
+
+    public RetentionSetting(Frame frame) {
+        records = new Records(frame.ledger(), frame.leadership()::epoch, List.of(KIND));
+    }
+
+    public Retention get() {
+        return records.current().find(KIND, ID).orElse(Retention.DEFAULT);
+    }
+
+    public void set(Retention next) {
+        records.store(List.of(KIND.row(ID, next)));
+    }
+}
