@@ -120,6 +120,7 @@ record Features(
                 frame.clusters(), frame.calls(), frame.box(), frame.keys(), backupRecords, frame.workers());
         RemoteDisks remotes = new RemoteDisks(frame, imports);
         VolumesFeature volumes = VolumesFeature.add(frame, repositories, remotes);
+        Metrics metrics = new Metrics(status::status, management::status);
         RetentionSetting retention = new RetentionSetting(frame);
         ReplicaPlans replicas = SitesFeature.add(
                 frame,
@@ -127,6 +128,7 @@ record Features(
                 readiness,
                 backupRecords,
                 retention,
+                metrics,
                 audit,
                 () -> people.forwarder().settings().retentionDays(),
                 identity.version());
@@ -172,7 +174,7 @@ record Features(
                 frame.routes(),
                 screens::viewer,
                 new Gate(frame.leadership(), leading::handingOver, frame.doorkeeper()),
-                new Metrics(status::status, management::status)::text,
+                metrics::text,
                 settings.console(),
                 https(settings, frame.workers()));
         // The systemd unit names it, because the unit makes its folder.

@@ -225,6 +225,10 @@ class ReplicaRecoveryTest {
         hosts.cut = true;
         set(a, "", plan, vm);
         b.until("its replica", () -> b.get("/vms/" + vm).has("disks"));
+        String labels = "{plan=\"" + plan + "\",vm=\"" + vm + "\",role=\"standby\"} ";
+        assertThat(b.manager.metrics())
+                .contains("point_age_seconds" + labels + "+Inf", "rpo_seconds" + labels + "60")
+                .containsPattern("point_age_seconds.*vm=\"" + plan + "\".* \\d+\\.\\d+\n");
         sites.cutLink(true);
         assertThat(run(b, plan, "failover", WORD)).contains(vm);
         sites.cutLink(false);

@@ -11,8 +11,10 @@ import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.peers.PeerSite;
+import io.holdfast.manager.status.Metrics;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.work.StandingAlarms;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -133,6 +135,22 @@ final class RpoWatch {
                                                 : hasPoint(plan, entry) ? null : SiteText.FIRST_COPY.of(entry.name()))))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Only a leader hears of points. */
+    List<Metrics.Replicated> figures() {
+        List<Metrics.Replicated> all = new ArrayList<>();
+        for (Plan plan : sites.leads() ? sites.plans() : List.<Plan>of()) {
+            boolean primary = plan.home().here();
+            int rpoSeconds = plan.stored().rpoSeconds();
+            for (Plan.Entry entry : plan.entries()) {
+                Sights.Point point =
+                        entry.vm() instanceof Vm vm ? sites.sights().point(plan, vm) : null;
+                double age = point == null ? Double.POSITIVE_INFINITY : (double) point.ageMillis();
+                all.add(new Metrics.Replicated(plan.name(), entry.name(), primary, age, rpoSeconds));
+            }
+        }
+        return all;
     }
 
     /** One line, about the worst plan of this cluster. There is none without a plan. */

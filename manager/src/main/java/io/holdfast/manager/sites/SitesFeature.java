@@ -8,6 +8,7 @@ import io.holdfast.manager.http.Route;
 import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.sites.retention.RetentionSetting;
 import io.holdfast.manager.sites.verification.Verifications;
+import io.holdfast.manager.status.Metrics;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.volumes.VolumesFeature;
 import io.holdfast.manager.work.Jobs;
@@ -32,6 +33,7 @@ public final class SitesFeature {
             ReadinessDesk readiness,
             BackupRecords backups,
             RetentionSetting retention,
+            Metrics metrics,
             AuditTrail audit,
             IntSupplier retentionDays,
             String version) {
@@ -50,6 +52,7 @@ public final class SitesFeature {
         OwnWord word = new OwnWord(sites, leases, version, isBackupPlan);
         RpoWatch watch = new RpoWatch(sites);
         readiness.judgeBy(watch::readiness);
+        metrics.replicationBy(watch::figures);
         start(
                 sites,
                 new PeerExchange(sites, line, runs, isBackupPlan),

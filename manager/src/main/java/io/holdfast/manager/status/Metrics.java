@@ -2,6 +2,7 @@ package io.holdfast.manager.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
@@ -9,10 +10,19 @@ import java.util.function.Supplier;
 public final class Metrics {
     private final Supplier<ObjectNode> status;
     private final Supplier<ObjectNode> management;
+    private volatile Supplier<List<Replicated>> replicated = List::of;
+
+    /** @param ageMillis of its newest point; infinite: none is known */
+    public record Replicated(String plan, String vm, boolean primary, double ageMillis, int rpoSeconds) {}
 
     public Metrics(Supplier<ObjectNode> status, Supplier<ObjectNode> management) {
         this.status = status;
         this.management = management;
+    }
+
+    /** @param source must not wait for the database */
+    public void replicationBy(Supplier<List<Replicated>> source) {
+        replicated = source;
     }
 
     /** All of them. */
@@ -20,6 +30,7 @@ public final class Metrics {
         StringBuilder text = new StringBuilder();
         management(text, management.get());
         status(text, status.get());
+        replication(text, replicated.get());
         return text.toString();
     }
 
@@ -142,6 +153,21 @@ public final class Metrics {
                 Locale.ROOT,
                 "holdfast_commit_seconds %.6f%n",
                 status.path("database").path("lastCommitMillis").asDouble() / 1000));
+    }
+
+    private static void replication(StringBuilder text, List<Replicated> vms) {
+        head(text, "holdfast_replication_point_age_seconds", "gauge", "Age of a VM's newest point; +Inf without one");
+        for (Replicated vm : vms) {
+            String age = Double.isInfinite(vm.ageMillis()) ? "+Inf" : Double.toString(vm.ageMillis() / 1000);
+            text.append("holdfast_replication_point_age_seconds{" + labels(vm) + "} " + age + "\n");
+        }
+        head(text, "holdfast_replication_rpo_seconds", "gauge", "The RPO that a VM's recovery plan asks for");
+        vms.forEach(vm -> line(text, "holdfast_replication_rpo_seconds", labels(vm), vm.rpoSeconds()));
+    }
+
+    private static String labels(Replicated vm) {
+        String role = vm.primary() ? "primary" : "standby";
+        return String.join(",", label("plan", vm.plan()), label("vm", vm.vm()), label("role", role));
     }
 
     private static void head(StringBuilder text, String name, String type, String help) {
