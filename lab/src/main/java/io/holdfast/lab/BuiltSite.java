@@ -1,5 +1,6 @@
 package io.holdfast.lab;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -150,6 +151,13 @@ final class BuiltSite extends LabSite {
     /** Of a site of the kind {@code DIRECTORY}. */
     Path directory() {
         return lab.paths().mounts().resolve(name());
+    }
+
+    /** Resizes that directory, so that replicas may take so much before they meet its last 5 %. */
+    void leaveRoom(long bytes) {
+        File folder = directory().toFile();
+        long size = (folder.getTotalSpace() - folder.getFreeSpace() + bytes) * 100 / 95;
+        Shell.run("mount", "-o", "remount,size=" + size, folder.toString());
     }
 
     Kind kind() {

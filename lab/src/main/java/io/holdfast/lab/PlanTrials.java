@@ -22,6 +22,9 @@ final class PlanTrials {
     /** For hashes, and for what the managers say meanwhile. */
     private static final long OVERHEAD_BYTES = 2 << 20;
 
+    /** Above the floor of a datastore: an eighth of what the guest rewrites. */
+    private static final long SPARE_BYTES = 8 << 20;
+
     private final ReplicationLab lab;
     private final TwoSites sites;
     private final SitesOracle oracle;
@@ -76,6 +79,52 @@ final class PlanTrials {
         sites.until(() -> plan.view(plan.standby()).path("vms").size() == 1, () -> "the plan keeps the deleted VM");
         new SitePlan(sites, List.of(stays)).provePoint();
         stays.awaitWriting();
+    }
+
+    /** All that the guest writes after the named point counts as ruined. The oracle judges each block at its boot. */
+    void ransomware() {
+        lab.clear(figures);
+        SiteGuest guest = lab.guest(lab.usual(), 0);
+        SitePlan plan = lab.plan(List.of(guest));
+        BuiltSite standby = (BuiltSite) plan.standby();
+        ManagerClient primary = plan.primary().api();
+        Boot former = guest.boot();
+        int replicated = former.last();
+        plan.awaitPoint();
+        var clean = standby.api().post(guest.path() + "/points", Map.of("name", "clean"));
+        guest.awaitWriting();
+        int ruined = former.last();
+        plan.awaitPoint();
+        Order order;
+        standby.leaveRoom(SPARE_BYTES);
+        try {
+            sites.until(
+                    () -> plan.view(standby).toString().contains("takes no more")
+                            && standby.alarms().toString().contains("alarm-replication:"),
+                    () -> "the standby does not stop with an alarm: " + plan.view(standby));
+            guest.stop();
+            sites.until(() -> primary.vm(guest.name()).state().equals("stopped"), () -> former + " does not stop");
+            primary.delete(guest.path() + "?disks=true");
+            plan.remove();
+            sites.until(() -> plan.view(standby).isMissingNode(), () -> "the standby keeps the plan");
+
+            long at = now();
+            var begun = standby.api()
+                    .post(
+                            guest.path() + "/actions/recover",
+                            Map.of("start", true, "before", clean.path("at").asText()));
+            order = new Order(standby, begun.path("taskId").asText(), at);
+            sites.until(order::over, order::describe);
+        } finally {
+            // The recovered guest writes on, and would fill the rest.
+            standby.leaveRoom(8L << 40);
+        }
+        figures.millis(plan.awaitTakeOver(order, former) - order.at(), START_MILLIS);
+        int found = guest.boot().found.highest();
+        if (found < replicated) {
+            figures.harm(Harm.LOST_WRITES, guest.boot() + " lacks writes that its point had");
+        }
+        require(found < ruined, guest.boot() + " has writes from after its point");
     }
 
     /** One site takes both orders: first as the primary, and then as the standby. */

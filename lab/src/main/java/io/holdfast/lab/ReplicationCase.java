@@ -44,6 +44,7 @@ record ReplicationCase(String name, Needs needs, BiConsumer<ReplicationLab, Site
             plan("recovery-manager-kill", Needs.FAST_HOSTS, PlanTrials::recoveryManagerKill),
             plan("site-returns", Needs.FAST_HOSTS, PlanTrials::siteReturns),
             plan("one-vm", Needs.FAST_HOSTS, PlanTrials::oneVm),
+            plan("ransomware", Needs.DIRECTORIES, PlanTrials::ransomware),
             plan("link-cut", Needs.FAST_HOSTS, PlanTrials::linkCut),
             plan("witness-lost", Needs.FAST_HOSTS, PlanTrials::witnessLost),
             plan("recovery-witness", Needs.FAST_HOSTS, PlanTrials::recoveryWitness),
