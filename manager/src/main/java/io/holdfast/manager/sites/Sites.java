@@ -25,7 +25,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What all parts of replication work with. */
-record Sites(Frame frame, SiteRecords records, Sights sights, Definitions definitions, Verifications verifications, RetentionSetting retention) {
+record Sites(
+        Frame frame,
+        SiteRecords records,
+        Sights sights,
+        Definitions definitions,
+        Verifications verifications,
+        RetentionSetting retention) {
     ClusterLoop loop(ClusterId cluster) {
         return frame.clusters().all().stream()
                 .filter(loop -> loop.cluster().equals(cluster))

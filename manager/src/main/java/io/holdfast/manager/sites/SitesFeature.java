@@ -39,7 +39,12 @@ public final class SitesFeature {
             String version) {
         SiteRecords records = new SiteRecords(frame);
         Sites sites = new Sites(
-                frame, records, new Sights(frame.workers()), new Definitions(records), new Verifications(frame), retention);
+                frame,
+                records,
+                new Sights(frame.workers()),
+                new Definitions(records),
+                new Verifications(frame),
+                retention);
         Predicate<String> isBackupPlan =
                 name -> backups.current().all(BackupRecords.PLAN).containsKey(name);
         SiteLeases leases = new SiteLeases(sites);

@@ -11,7 +11,7 @@ enum VerifyText {
     DIFFERENCE("{1} KiB of {0}, from byte {2} on", "{0} 自第 {2} 字节起有 {1} KiB 不一致"),
     MENDED("The replica of {0} differed, and is mended: {1}", "{0} 的容灾副本曾与源不一致，现已修复：{1}"),
     FAILED("{0} is not verified: {1}", "{0} 未完成校验：{1}"),
-    STUCK("It has not got on for {0} minutes.", "已有 {0} 分钟没有进展。"),
+    STUCK("It has made no progress for {0} minutes.", "已有 {0} 分钟没有进展。"),
     LEFT("The plan has moved or ended, or a VM has left it.", "计划已切换或已移除，或有虚拟机被移出计划。"),
     MORE("{0} more", "另有 {0} 项");
 
