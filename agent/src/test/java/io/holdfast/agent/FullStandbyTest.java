@@ -13,7 +13,7 @@ class FullStandbyTest extends ReplicationRig {
 
     @Override
     void beforeAgent() throws Exception {
-        // By default a tmpfs is sticky. There, Debian's fs.protected_regular keeps even root from replacing QEMU's files.
+        // Not sticky, or Debian's fs.protected_regular would keep even root from replacing QEMU's files.
         shell("mount -t tmpfs -o size=400m,mode=755 tmpfs " + store);
     }
 
