@@ -22,6 +22,7 @@ public final class VolumeKeys {
     /** A secret of another length is dropped: no volume must be made under an empty key. */
     public static void add(String id, byte[] secret) {
         if (secret.length == SECRET_BYTES) {
+            CoreDumps.omitMemory(ProcessHandle.current().pid());
             PASSPHRASES.put(id, HexFormat.of().formatHex(secret));
         } else {
             LOG.error("key {} is ignored: it has {} bytes", id, secret.length);

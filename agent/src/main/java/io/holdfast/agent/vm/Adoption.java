@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.encryption.CoreDumps;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.QemuProcess;
@@ -100,6 +101,7 @@ public final class Adoption {
             LOG.info("VM {} run {} adopted, process {}", localRun.vmId(), localRun.run(), localRun.pid());
             writeDown(localRun);
             ends.follow(localRun);
+            CoreDumps.omitMemoryIfEncrypted(process.pid());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.encryption.CoreDumps;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.DiskTools;
@@ -38,10 +39,19 @@ public final class StorageLogin {
                 hypervisor.setSecret(
                         Encryption.secret(volume).toString(),
                         VolumeKeys.passphrase(volume).getBytes(StandardCharsets.US_ASCII));
+                CoreDumps.omitMemoryOfLibvirtd();
             } catch (IOException missing) {
                 throw new Hypervisor.Failure(String.valueOf(missing.getMessage()), false, false);
             }
         }
+    }
+
+    /** The same for a QEMU that runs already, and may have had no key so far. */
+    public static void tellKey(Hypervisor hypervisor, String volume, LocalRun run) throws Hypervisor.Failure {
+        if (Encryption.of(volume)) {
+            CoreDumps.omitMemory(run.pid());
+        }
+        tellKey(hypervisor, volume);
     }
 
     /** The target of a live move knows the present passwords only, so the domain must name the present users. */

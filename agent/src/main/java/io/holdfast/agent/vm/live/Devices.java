@@ -133,7 +133,7 @@ public final class Devices {
             }
             StorageLogin.tell(parts.hypervisor(), List.of(plug.getDisk().getDatastoreId()), environment.datastores());
             if (plug.hasDisk()) {
-                StorageLogin.tellKey(parts.hypervisor(), plug.getDisk().getVolume());
+                StorageLogin.tellKey(parts.hypervisor(), plug.getDisk().getVolume(), run);
                 parts.drivers().takeOver(run.vmId(), List.of(plug.getDisk()), environment.datastores());
                 parts.drivers().open(List.of(plug.getDisk()), environment.datastores());
             }

@@ -98,7 +98,7 @@ final class DiskMirror {
             parts.drivers().open(List.of(target), environment.datastores());
             guard(target.getDatastoreId());
             StorageLogin.tell(parts.hypervisor(), List.of(target.getDatastoreId()), environment.datastores());
-            StorageLogin.tellKey(parts.hypervisor(), target.getVolume());
+            StorageLogin.tellKey(parts.hypervisor(), target.getVolume(), run);
             jobs.begin(
                     run.uuid(),
                     name(disk),
