@@ -56,7 +56,7 @@ export function EncryptionPage() {
             <div className="action-bar">
               {keys.recoveryKeyId ? null : button("create", keys.state === "off")}
               {keys.state === "off" && !keys.lockedKeys ? null : button("unlock", keys.state === "locked")}
-              {keys.state === "ready" ? button("rotate") : null}
+              {keys.state === "ready" || keys.keyServer?.revoked ? button("rotate") : null}
               {keys.state === "ready" ? button("replace") : null}
               {keys.recoveryKeyId ? button("setServer") : null}
               {keys.keyServer ? button("removeServer") : null}
@@ -94,6 +94,10 @@ function Panels({ keys }: { keys: Schemas["Encryption"] }) {
           description={needed.length ? t("keys.needed", { ids: needed.join(", ") }) : undefined}
         />
       ) : null}
+      {server?.revoked ? <Alert type="error" showIcon title={t("keys.revoked")} /> : null}
+      {server?.warnings?.length ? (
+        <Alert type="warning" showIcon title={t("keys.nodeFaults")} description={server.warnings.join("; ")} />
+      ) : null}
       <div className="panels">
         <Panel title={t("vmPage.general")}>
           <Lines
@@ -112,6 +116,7 @@ function Panels({ keys }: { keys: Schemas["Encryption"] }) {
               ...(server
                 ? ([
                     [t("table.address"), server.addresses.join(", ")],
+                    [t("keys.serverName"), server.serverName],
                     [t("table.state"), reach],
                     [t("keys.id"), server.keyId],
                   ] as const)

@@ -117,21 +117,24 @@ const pemFields = ["caCertificate", "clientCertificate", "clientKey"] as const;
 
 export function SetServer({ keys, onClose }: Props) {
   const { t } = useWords();
-  const save = async (typed: Record<"addresses" | (typeof pemFields)[number], string>) => {
+  const save = async (typed: Record<"addresses" | "serverName" | (typeof pemFields)[number], string>) => {
     const body = { ...typed, addresses: typed.addresses.split(/[\s,，]+/).filter(Boolean) };
-    unwrap("key server", await client.PUT("/encryption/key-server", { body }));
-    return t("keys.serverSet");
+    const now = unwrap("key server", await client.PUT("/encryption/key-server", { body }));
+    return t(now.keyServer?.warnings?.length ? "keys.nodeFaults" : "keys.serverSet");
   };
   return (
     <FormDialog
       title={t("keys.setServer")}
       width={640}
-      initial={{ addresses: keys.keyServer?.addresses.join(", ") }}
+      initial={{ addresses: keys.keyServer?.addresses.join(", "), serverName: keys.keyServer?.serverName }}
       save={save}
       onClose={onClose}
     >
       <Form.Item name="addresses" label={t("keys.addresses")} extra={t("keys.serverMeans")} rules={required}>
         <Input placeholder="kms1.example.com:5696, kms2.example.com:5696" />
+      </Form.Item>
+      <Form.Item name="serverName" label={t("keys.serverName")} extra={t("keys.serverNameMeans")}>
+        <Input />
       </Form.Item>
       {pemFields.map((field) => (
         <Form.Item key={field} name={field} label={t(`keys.${field}`)} rules={required}>

@@ -3507,7 +3507,7 @@ paths:
       operationId: putKeyServer
       x-role: administrator
       summary: Keep the key-encryption key on a KMIP server
-      description: A server that does not have the present key makes a new one.
+      description: A server that does not have the present key, or has revoked it, makes a new one. Every node is tried. One must work, and `keyServer.warnings` names the faults of the others.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewKeyServer'}}}}
       responses:
         '200': {description: Encryption, content: {application/json: {schema: {$ref: '#/components/schemas/Encryption'}}}}
@@ -4602,12 +4602,16 @@ components:
         addresses: {type: array, items: {type: string}}
         keyId: {type: string, description: The unique identifier of the key-encryption key on the server}
         reachable: {type: boolean, description: It gave the key when it was last asked}
+        serverName: {type: string}
+        revoked: {type: boolean, description: 'A node calls the key deactivated, compromised or destroyed. Rotate it'}
+        warnings: {type: array, items: {type: string}, description: The faults of single nodes while the key is still given}
         problem: {type: string}
     NewKeyServer:
       type: object
       required: [addresses, caCertificate, clientCertificate, clientKey]
       properties:
         addresses: {type: array, items: {type: string}, description: 'HOST or HOST:PORT of one to four servers that replicate their keys. Default port: 5696'}
+        serverName: {type: string, description: 'What the certificate of each node must name. Default: its address'}
         caCertificate: {type: string, description: PEM}
         clientCertificate: {type: string, description: PEM}
         clientKey: {type: string, description: 'PEM, not encrypted'}

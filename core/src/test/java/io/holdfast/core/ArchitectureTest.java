@@ -169,6 +169,8 @@ class ArchitectureTest {
                 "ALARM_DEFINITIONS_STALE",
                 "ALARM_KEYS_LOCKED",
                 "ALARM_KEY_SERVER",
+                "ALARM_KEY_SERVER_NODE",
+                "ALARM_KEY_REVOKED",
                 "ALARM_ROLE_GIVEN_TO_GROUP",
                 "ALARM_BACKUP_LATE",
                 "ALARM_BACKUP_PIN",

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import java.time.Duration;
+import java.time.InstantSource;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.manager.keys.PlayedKeyServer;
 import io.holdfast.manager.store.DefinitionsJson;
@@ -155,6 +157,57 @@ class EncryptionRoutesTest extends InventoryRig {
             done(root, "DELETE", "/encryption/key-server", "");
             assertThat(get("/alarms").toString()).doesNotContain("alarm-key");
             assertThat(get("/audit").toString()).contains("/encryption/unlock").doesNotContain("HFRK1", "PRIVATE KEY");
+        }
+    }
+
+    @Test
+    void revokedKeyLocksARestartedManagerAndEndsNoGuest() throws Exception {
+        saveRecoveryKey();
+        try (PlayedKeyServer server = new PlayedKeyServer(directory)) {
+            done(root, "PUT", "/encryption/key-server", server.login());
+            done(root, "POST", "/vms", VAULT);
+            done(root, "POST", "/vms/vault/actions/start", "{}");
+            awaitRunning();
+            server.firstState = 4;
+
+            restart();
+            await().untilAsserted(() -> assertThat(get("/alarms").toString()).contains("alarm-key-revoked", "alarm-keys-locked"));
+            assertThat(get("/encryption").at("/keyServer/revoked").asBoolean()).isTrue();
+            awaitRunning();
+            assertThat(done(root, "POST", "/encryption/rotate", "").path("state").asText()).isEqualTo("ready");
+            assertThat(get("/alarms").toString()).doesNotContain("alarm-key");
+        }
+    }
+
+    @Test
+    void everyNodeIsTriedAndWatched() throws Exception {
+        saveRecoveryKey();
+        InstantSource past = InstantSource.offset(InstantSource.system(), Duration.ofDays(-360));
+        try (PlayedKeyServer server = new PlayedKeyServer(directory, "127.0.0.1", past);
+                PlayedKeyServer unfit = new PlayedKeyServer(directory.resolve("other"))) {
+            String both = server.login().replace(server.address(), server.address() + "', '" + unfit.address());
+            JsonNode set = done(root, "PUT", "/encryption/key-server", both).path("keyServer");
+            assertThat(set.path("reachable").asBoolean()).isTrue();
+            assertThat(set.path("warnings").toString()).contains(unfit.address());
+
+            restart();
+            await().untilAsserted(() -> assertThat(get("/alarms").toString()).contains("alarm-key-server-node", "KMIP " + server.address()));
+            done(root, "PUT", "/encryption/key-server", server.login());
+            assertThat(get("/alarms").toString()).doesNotContain("alarm-key");
+        }
+    }
+
+    @Test
+    void certificateIsCheckedAgainstTheServerName() throws Exception {
+        saveRecoveryKey();
+        try (PlayedKeyServer server = new PlayedKeyServer(directory, "kmip.test", InstantSource.system())) {
+            String path = "/encryption/key-server";
+            String named = server.login().replace("{", "{'serverName': 'kmip.test', ");
+            refused("key-server-failed", root, "PUT", path, server.login());
+            refused("key-server-failed", root, "PUT", path, named.replace("kmip.test", "other.test"));
+            refused("key-server-name", root, "PUT", path, named.replace("kmip.test", "kmip.test:5696"));
+            assertThat(done(root, "PUT", path, named).at("/keyServer/serverName").asText()).isEqualTo("kmip.test");
+            done(root, "POST", "/encryption/rotate", "");
         }
     }
 

@@ -630,6 +630,14 @@ public enum Message implements Wording {
             WARNING,
             "The key server does not give the key-encryption key: {0}. If all managers restart now, the keys are locked. Bring it back.",
             "密钥服务器未提供密钥加密密钥：{0}。如果此时所有管理节点都重启，密钥将被锁定。请恢复密钥服务器。"),
+    ALARM_KEY_SERVER_NODE(
+            WARNING,
+            "The key server gives its key, but a node has a fault: {0}. Repair that node, or set the key server without it.",
+            "密钥服务器仍在提供密钥，但有节点存在故障：{0}。请修复该节点，或重新设置密钥服务器并去掉该节点。"),
+    ALARM_KEY_REVOKED(
+            ERROR,
+            "The key server has revoked the key-encryption key. Running guests go on, but a restart of all managers locks the keys. Type \"holdfast encryption rotate\".",
+            "密钥服务器已吊销密钥加密密钥。运行中的客户机不受影响，但所有管理节点都重启后密钥将被锁定。请执行 \"holdfast encryption rotate\"。"),
     ALARM_DEFINITIONS_STALE(
             WARNING,
             "The definitions of virtual machines on datastore {0} are out of date: {1}. An import would miss the latest changes. Remove the reason; Holdfast keeps trying.",

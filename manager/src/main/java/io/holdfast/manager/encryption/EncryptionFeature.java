@@ -1,5 +1,7 @@
 package io.holdfast.manager.encryption;
 
+import io.holdfast.manager.keys.ServerHealth;
+import java.util.regex.Pattern;
 import io.holdfast.api.Api;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.frame.Frame;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
 public final class EncryptionFeature {
     private static final int KMIP_PORT = 5696;
     private static final int MOST_ADDRESSES = 4;
+    private static final Pattern SERVER_NAME = Pattern.compile("[A-Za-z0-9.-]{0,253}");
 
     private final Frame frame;
     private final KeyCustody custody;
@@ -54,7 +57,7 @@ public final class EncryptionFeature {
                 Route.put("/encryption/recovery-key", change(context -> custody.confirm(typed(context)))),
                 Route.post("/encryption/unlock", change(context -> custody.unlock(typed(context)))),
                 Route.post("/encryption/rotate", change(_ -> custody.rotate())),
-                Route.put("/encryption/key-server", change(context -> custody.useServer(server(context)))),
+                Route.put("/encryption/key-server", change(this::setServer)),
                 Route.delete("/encryption/key-server", change(_ -> custody.removeServer())));
     }
 
@@ -79,6 +82,12 @@ public final class EncryptionFeature {
         return RecoveryKey.read(text);
     }
 
+    /** A faulty node refuses nothing, because a certificate must be renewable while one is away. The answer names it. */
+    private void setServer(Context context) {
+        custody.useServer(server(context));
+        watch.askServer();
+    }
+
     private KeyServer server(Context context) {
         Fields fields = Fields.of(context.body());
         List<String> addresses = fields.texts("addresses").stream()
@@ -91,11 +100,15 @@ public final class EncryptionFeature {
         String authority = certificates(fields, "caCertificate");
         String certificate = certificates(fields, "clientCertificate");
         String key = fields.text("clientKey");
+        String name = fields.text("serverName", "").strip();
+        if (!SERVER_NAME.matcher(name).matches()) {
+            throw ProblemException.about("serverName", KeyProblem.KEY_SERVER_NAME);
+        }
         fields.end();
         try {
             String chain = PemKeyStore.chain(certificate, key);
             KeyStore _ = PemKeyStore.of(chain, key);
-            return new KeyServer(addresses, authority, chain, frame.box().seal(PemKeyStore.onlyKey(key)));
+            return new KeyServer(addresses, authority, chain, frame.box().seal(PemKeyStore.onlyKey(key)), name);
         } catch (GeneralSecurityException wrong) {
             throw unusable("clientKey", wrong);
         }
@@ -150,13 +163,14 @@ public final class EncryptionFeature {
             return view;
         }
         if (settings.source().server() instanceof KeyServer server) {
-            String problem = watch.serverProblem();
+            ServerHealth health = watch.health();
             view.provider(Api.Encryption.PROVIDER_KMIP)
                     .keyServer(new Api.KeyServer()
                             .addresses(server.addresses())
                             .keyId(settings.source().reference())
-                            .reachable(problem == null && !custody.locked())
-                            .problem(problem));
+                            .serverName(server.serverName().isEmpty() ? null : server.serverName())
+.reachable(health.given() && (health.revoked() || !custody.locked())).revoked(health.revoked())
+.warnings(health.given() ? health.faults() : List.of()).problem(health.given() ? null : health.faultText()));
         }
         return view.recoveryKeyId(settings.recoveryKeyId())
                 .recoveryKeySavedAt(Texts.instant(settings.savedMillis()))

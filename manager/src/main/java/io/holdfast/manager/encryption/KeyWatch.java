@@ -1,5 +1,7 @@
 package io.holdfast.manager.encryption;
 
+import io.holdfast.manager.keys.ServerHealth;
+import java.util.Map;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.keys.KeyCustody;
@@ -15,7 +17,6 @@ import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.StandingAlarms;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,10 @@ final class KeyWatch {
     private static final String KEYS = "keys";
     private static final String SERVER = "key-server";
     private static final String CERTIFICATE = "kmip";
+    private static final String REVOKED = "key-revoked";
+    private static final String NODE = "key-server-node";
+    private static final String NODE_CERTIFICATE = "kmip-node";
+    private static final ServerHealth NOT_ASKED = new ServerHealth(true, false, List.of(), Map.of());
 
     private final Frame frame;
     private final KeyCustody custody;
@@ -45,9 +50,7 @@ final class KeyWatch {
     private volatile @Nullable Asked asked;
     private volatile @Nullable KeySettings rewrapped;
 
-    /** @param problem null: the server gave the key */
-    private record Asked(
-            KeySettings.Source source, long nanos, @Nullable String problem) {}
+    private record Asked(KeySettings.Source source, long nanos, ServerHealth health) {}
 
     KeyWatch(Frame frame, KeyCustody custody, LockedKeys locked, Consumer<AccessRecord> offer) {
         this.frame = frame;
@@ -67,26 +70,33 @@ final class KeyWatch {
     synchronized boolean judge() {
         boolean closed = locked.tell() || custody.locked();
         // A manager that has just started has yet to ask.
-        if (!closed || (hasServer() && asked == null)) {
-            alarms.clear(KEYS);
-        } else {
-            alarms.raise(Message.ALARM_KEYS_LOCKED, KEYS, List.of());
-        }
-        if (serverProblem() instanceof String problem) {
-            alarms.raise(Message.ALARM_KEY_SERVER, SERVER, List.of(problem));
-        } else {
-            alarms.clear(SERVER);
-        }
-        Instant ends = certificatesEnd();
-        if (ends.isBefore(Instant.ofEpochMilli(frame.wallMillis()).plus(Validity.WARNING))) {
-            alarms.raise(
-                    Message.ALARM_CERTIFICATE,
-                    CERTIFICATE,
-                    List.of("KMIP", LocalDate.ofInstant(ends, ZoneOffset.UTC).toString()));
-        } else {
-            alarms.clear(CERTIFICATE);
-        }
+        alarm(closed && !(hasServer() && asked == null), Message.ALARM_KEYS_LOCKED, KEYS);
+        ServerHealth health = health();
+        alarm(health.revoked(), Message.ALARM_KEY_REVOKED, REVOKED);
+        alarm(!health.given(), Message.ALARM_KEY_SERVER, SERVER, health.faultText());
+        alarm(health.given() && !health.faults().isEmpty(), Message.ALARM_KEY_SERVER_NODE, NODE, health.faultText());
+        warnOfEnd(CERTIFICATE, "KMIP", certificatesEnd());
+        Map.Entry<String, Instant> first = health.certificateEnds().entrySet().stream()
+                .min(Map.Entry.comparingByValue())
+                .orElse(Map.entry("", Instant.MAX));
+        warnOfEnd(NODE_CERTIFICATE, "KMIP " + first.getKey(), first.getValue());
         return closed;
+    }
+
+    private void alarm(boolean stands, Message message, String subject, String... arguments) {
+        if (stands) {
+            alarms.raise(message, subject, List.of(arguments));
+        } else {
+            alarms.clear(subject);
+        }
+    }
+
+    private void warnOfEnd(String subject, String owner, Instant ends) {
+        if (ends.isBefore(Instant.ofEpochMilli(frame.wallMillis()).plus(Validity.WARNING))) {
+            alarms.raise(Message.ALARM_CERTIFICATE, subject, List.of(owner, LocalDate.ofInstant(ends, ZoneOffset.UTC).toString()));
+        } else {
+            alarms.clear(subject);
+        }
     }
 
     /** The end of the client's certificate, or of the last of the server's authorities if that comes sooner. */
@@ -109,14 +119,12 @@ final class KeyWatch {
         }
     }
 
-    /** Null: none is known. */
-    @Nullable
-    String serverProblem() {
+    /** Without a fault until the present server has been asked for the present key. */
+    ServerHealth health() {
         return asked instanceof Asked last
                         && custody.settings() instanceof KeySettings now
                         && last.source().equals(now.source())
-                ? last.problem()
-                : null;
+                ? last.health() : NOT_ASKED;
     }
 
     private boolean hasServer() {
@@ -137,7 +145,7 @@ final class KeyWatch {
             return;
         }
         if (hasServer() && due(settings)) {
-            jobs.begin(SERVER, () -> askServer(settings));
+            jobs.begin(SERVER, this::askServer);
         }
         if (leadership.leads() && !custody.locked() && !settings.equals(rewrapped)) {
             jobs.begin(KEYS, () -> rewrap(settings));
@@ -165,18 +173,18 @@ final class KeyWatch {
         return !(asked instanceof Asked last)
                 || !last.source().equals(settings.source())
                 || frame.workers().nanos() - last.nanos()
-                        >= (last.problem() == null ? WHILE_WELL : AFTER_FAILURE).toNanos();
+                        >= (last.health().given() ? WHILE_WELL : AFTER_FAILURE).toNanos();
     }
 
-    private void askServer(KeySettings settings) {
-        String problem = null;
-        try {
-            custody.askServer(settings);
-        } catch (IOException failure) {
-            problem = String.valueOf(failure.getMessage());
+    void askServer() {
+        if (!(custody.settings() instanceof KeySettings settings) || settings.source().server() == null) {
+            return;
         }
+        ServerHealth found = custody.askServer(settings);
         synchronized (this) {
-            asked = new Asked(settings.source(), frame.workers().nanos(), problem);
+            if (custody.settings() instanceof KeySettings now && now.source().equals(settings.source())) {
+                asked = new Asked(settings.source(), frame.workers().nanos(), found.after(health()));
+            }
             boolean _ = judge();
         }
     }

@@ -1,5 +1,7 @@
 package io.holdfast.manager.keys;
 
+import java.util.ArrayList;
+import java.util.function.Consumer;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.SecretBox;
@@ -115,13 +117,23 @@ public final class KeyCustody {
         }
     }
 
+    /** Works also while a revocation keeps the keys locked, if the server still hands the revoked key out. */
     public synchronized void rotate() {
-        rotateTo(ring.ready().source().server());
+        ring.refresh();
+        List<byte[]> revoked = new ArrayList<>();
+        if (locked() && settings() instanceof KeySettings present && present.source().server() instanceof KeyServer server) {
+            ServerHealth _ = fetch(server, present, revoked::add);
+            if (!revoked.isEmpty()) {
+                rotateTo(server, revoked);
+                return;
+            }
+        }
+        rotateTo(ring.ready().source().server(), List.of());
     }
 
     public synchronized void removeServer() {
         if (ring.ready().source().server() != null) {
-            rotateTo(null);
+            rotateTo(null, List.of());
         }
     }
 
@@ -129,42 +141,46 @@ public final class KeyCustody {
     public synchronized void useServer(KeyServer server) {
         ring.refresh();
         if (settings() instanceof KeySettings present && present.source().server() != null) {
-            try {
-                fetch(server, present);
+            List<byte[]> revoked = new ArrayList<>();
+            ServerHealth health = fetch(server, present, revoked::add);
+            if (health.given() && health.revoked()) {
+                rotateTo(server, revoked);
+                return;
+            }
+            if (health.given()) {
                 synchronized (ring) {
                     KeySettings now = ring.ready();
                     ring.store(
                             now.with(new KeySettings.Source(server, now.source().reference()), now.formerKeks()));
                 }
                 return;
-            } catch (IOException another) {
-                if (locked()) {
-                    throw failed(another);
-                }
+            }
+            if (locked()) {
+                throw KeyProblem.KEY_SERVER_FAILED.refusal(health.faultText());
             }
         }
         KeySettings _ = ring.ready();
-        rotateTo(server);
+        rotateTo(server, List.of());
     }
 
-    /** Gets the KEK from its server, if it has one. */
-    public void askServer(KeySettings settings) throws IOException {
-        if (settings.source().server() instanceof KeyServer server) {
-            fetch(server, settings);
-        }
+    /** Gets the KEK from the server of these settings. A revoked one is not taken, but stays if it is here already. */
+    public ServerHealth askServer(KeySettings settings) {
+        return fetch(Objects.requireNonNull(settings.source().server()), settings, _ -> {});
     }
 
-    private void fetch(KeyServer server, KeySettings settings) throws IOException {
-        ring.hold(new KmipClient(server, box).fetch(settings.source().reference(), settings.kekId()));
+    private ServerHealth fetch(KeyServer server, KeySettings settings, Consumer<byte[]> ifRevoked) {
+        return new KmipClient(server, box).fetch(settings.source().reference(), settings.kekId(), ring::hold, ifRevoked);
     }
 
-    private void rotateTo(@Nullable KeyServer server) {
+    /** @param revoked the present KEK, if it may open the data keys only when the server has made its successor */
+    private void rotateTo(@Nullable KeyServer server, List<byte[]> revoked) {
         if (server == null) {
             byte[] kek = Wrapping.random();
             replace(kek, ring.builtInSource(kek));
         } else {
             try {
                 KmipClient.Made made = new KmipClient(server, box).create();
+                revoked.forEach(ring::hold);
                 replace(made.key(), new KeySettings.Source(server, made.identifier()));
             } catch (IOException failure) {
                 throw failed(failure);

@@ -47,10 +47,11 @@ public enum KeyProblem implements ProblemKind {
             422,
             "A key server has one to four addresses. Write each like kms.example.com:5696.",
             "密钥服务器应有一到四个地址，格式如 kms.example.com:5696。"),
+    KEY_SERVER_NAME(422, "Write the server name like kmip.example.com, without a port.", "服务器名称的格式应如 kmip.example.com，不带端口。"),
     KEY_SERVER_FAILED(
             409,
-            "The key server gave no key: {0}. Nothing was changed. Check its address and the certificates.",
-            "密钥服务器未提供密钥：{0}。未做任何更改。请检查其地址和证书。"),
+            "The key server gave no key: {0}. Nothing was changed. Check its address and the certificates. If its certificate does not name that address, give the name in it as the server name.",
+            "密钥服务器未提供密钥：{0}。未做任何更改。请检查其地址和证书。若其证书不含该地址，请将证书中的名称填为服务器名称。"),
     KEY_SERVER_CERTIFICATE(
             422, "The field {0} can't be used: {1}. Give it in PEM form.", "字段 {0} 无法使用：{1}。请提供 PEM 格式的内容。"),
     DISK_STAYS_PLAIN(

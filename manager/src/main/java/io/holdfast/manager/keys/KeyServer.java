@@ -7,9 +7,10 @@ import java.util.List;
  *
  * @param addresses HOST:PORT of its nodes, which are tried in this order
  * @param sealedClientKey by the {@code SecretBox}
+ * @param serverName what the certificate of each node must name; empty: its address
  */
 public record KeyServer(
-        List<String> addresses, String caCertificate, String clientCertificate, String sealedClientKey) {
+        List<String> addresses, String caCertificate, String clientCertificate, String sealedClientKey, String serverName) {
     public KeyServer {
         addresses = List.copyOf(addresses);
     }

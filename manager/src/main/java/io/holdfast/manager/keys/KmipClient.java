@@ -5,6 +5,11 @@ import static io.holdfast.manager.keys.Ttlv.integer;
 import static io.holdfast.manager.keys.Ttlv.structure;
 import static io.holdfast.manager.keys.Ttlv.text;
 
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import io.holdfast.manager.pki.PemKeyStore;
 import io.holdfast.manager.pki.SystemTrust;
 import io.holdfast.manager.store.SecretBox;
@@ -28,7 +33,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** Create, Activate and Get of KMIP 1.2, over mutual TLS. */
+/** Create, Activate, Get and Get Attributes of KMIP 1.2, over mutual TLS. */
 final class KmipClient {
     // Tags
     private static final int ATTRIBUTE = 0x08;
@@ -58,14 +63,18 @@ final class KmipClient {
     // Values
     private static final int CREATE = 0x01;
     private static final int GET = 0x0a;
+    private static final int GET_ATTRIBUTES = 0x0b;
     private static final int ACTIVATE = 0x12;
     private static final int SYMMETRIC = 2;
     private static final int AES = 3;
     private static final int RAW = 1;
     private static final int ENCRYPT_AND_DECRYPT = 0x0c;
     private static final int SUCCESS = 0;
+    private static final int DEACTIVATED = 3;
+    private static final int DESTROYED_COMPROMISED = 6;
 
     private static final int CONNECT_MILLIS = 3000;
+    private static final int STATE_MILLIS = 3000;
 
     /** For all that one address is asked. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -82,8 +91,12 @@ final class KmipClient {
     @SuppressWarnings("ArrayRecordComponent") // It is never compared, and must never be printed.
     record Made(String identifier, byte[] key) {}
 
+    /** What one node says. An empty fault is none. */
+    @SuppressWarnings("ArrayRecordComponent") // As above.
+    private record Answer(byte @Nullable [] key, boolean revoked, String fault, Instant certificateEnd) {}
+
     private interface Talk<T> {
-        T over(Socket socket) throws IOException;
+        T over(SSLSocket socket) throws IOException;
     }
 
     Made create() throws IOException {
@@ -107,15 +120,73 @@ final class KmipClient {
         });
     }
 
-    /** @param id what {@link Wrapping#id} must say of it: a server that was set up anew uses its identifiers again */
-    byte[] fetch(String identifier, String id) throws IOException {
-        return withAny(socket -> {
-            byte[] key = get(socket, identifier);
-            if (!Wrapping.id(key).equals(id)) {
-                throw new IOException("it has another key under the identifier " + identifier);
+    /**
+     * Asks every node for a key and its state. The key is passed on at once, so a dead spare node delays no VM.
+     *
+     * @param id what {@link Wrapping#id} must say of it: a server that was set up anew uses its identifiers again
+     * @param ifValid gets the key while no node has called it revoked
+     * @param ifRevoked gets it after that
+     */
+    ServerHealth fetch(String identifier, String id, Consumer<byte[]> ifValid, Consumer<byte[]> ifRevoked) {
+        boolean given = false;
+        boolean revoked = false;
+        List<String> faults = new ArrayList<>();
+        Map<String, Instant> ends = new HashMap<>();
+        for (String address : server.addresses()) {
+            try {
+                Answer answer = inTime(address, socket -> examine(socket, identifier, id));
+                revoked |= answer.revoked();
+                ends.put(address, answer.certificateEnd());
+                if (!answer.fault().isEmpty()) {
+                    faults.add(address + ": " + answer.fault());
+                }
+                if (answer.key() instanceof byte[] key) {
+                    given = true;
+                    (revoked ? ifRevoked : ifValid).accept(key);
+                }
+            } catch (IOException failed) {
+                faults.add(address + ": " + failed.getMessage());
             }
-            return key;
-        });
+        }
+        return new ServerHealth(given, revoked, faults, ends);
+    }
+
+    private static Answer examine(SSLSocket socket, String identifier, String id) throws IOException {
+        socket.startHandshake();
+        Instant end = ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getNotAfter().toInstant();
+        byte[] key;
+        try {
+            key = get(socket, identifier);
+        } catch (IOException withheld) {
+            try {
+                if (revoked(socket, identifier)) {
+                    return new Answer(null, true, String.valueOf(withheld.getMessage()), end);
+                }
+            } catch (IOException untold) {
+                withheld.addSuppressed(new IOException("no state either", untold));
+            }
+            throw withheld;
+        }
+        if (!Wrapping.id(key).equals(id)) {
+            throw new IOException("it has another key under the identifier " + identifier);
+        }
+        try {
+            return new Answer(key, revoked(socket, identifier), "", end);
+        } catch (IOException untold) {
+            // A client that was set up for 0.3.0 may lack this right, and must still get its key.
+            return new Answer(key, false, "Get Attributes fails, so a revocation would go unseen: " + untold.getMessage(), end);
+        }
+    }
+
+    private static boolean revoked(Socket socket, String identifier) throws IOException {
+        socket.setSoTimeout(STATE_MILLIS);
+        Ttlv attribute = ask(socket, GET_ATTRIBUTES, text(UNIQUE_IDENTIFIER, identifier), text(ATTRIBUTE_NAME, "State"))
+                .at(RESPONSE_PAYLOAD, ATTRIBUTE);
+        if (!attribute.at(ATTRIBUTE_NAME).asText().equals("State")) {
+            throw new IOException("it answers with another attribute");
+        }
+        int state = attribute.at(ATTRIBUTE_VALUE).asNumber();
+        return state >= DEACTIVATED && state <= DESTROYED_COMPROMISED;
     }
 
     private static byte[] get(Socket socket, String identifier) throws IOException {
@@ -151,31 +222,41 @@ final class KmipClient {
         List<String> failures = new ArrayList<>();
         for (String address : server.addresses()) {
             try {
-                return Deadline.within("kmip", LIMIT, () -> with(URI.create("//" + address), talk));
-            } catch (ExecutionException failed) {
-                Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-                failures.add(
-                        address + ": " + (cause instanceof UnknownHostException ? "no such host" : cause.getMessage()));
-            } catch (TimeoutException silent) {
-                failures.add(address + ": no answer within " + LIMIT.toSeconds() + " s");
-            } catch (InterruptedException stop) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the manager is being stopped");
+                return inTime(address, talk);
+            } catch (IOException failed) {
+                failures.add(address + ": " + failed.getMessage());
             }
         }
         throw new IOException(String.join("; ", failures));
+    }
+
+    private <T> T inTime(String address, Talk<T> talk) throws IOException {
+        try {
+            return Deadline.within("kmip", LIMIT, () -> with(URI.create("//" + address), talk));
+        } catch (ExecutionException failed) {
+            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+            throw new IOException(cause instanceof UnknownHostException ? "no such host" : cause.getMessage(), failed);
+        } catch (TimeoutException silent) {
+            throw new IOException("no answer within " + LIMIT.toSeconds() + " s", silent);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the manager is being stopped");
+        }
     }
 
     private <T> T with(URI address, Talk<T> talk) throws IOException, GeneralSecurityException {
         SSLContext tls = SystemTrust.context(
                 PemKeyStore.certificates(server.caCertificate()),
                 PemKeyStore.of(server.clientCertificate(), box.open(server.sealedClientKey())));
-        try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket()) {
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
-            socket.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
-            return talk.over(socket);
+        String name = server.serverName().isEmpty() ? address.getHost() : server.serverName();
+        try (Socket plain = new Socket()) {
+            plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
+            try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, name, address.getPort(), true)) {
+                SSLParameters parameters = socket.getSSLParameters();
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
+                socket.setSSLParameters(parameters);
+                return talk.over(socket);
+            }
         } catch (IOException failed) {
             throw explained(failed);
         }

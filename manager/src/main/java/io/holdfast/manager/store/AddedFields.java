@@ -48,6 +48,7 @@ final class AddedFields {
             Field.of(ofFeature("vsphere.WavePlan"), "encrypted", "false"),
             Field.of(ofFeature("vsphere.Original"), "members", "[]"),
             Field.of(ofFeature("vsphere.Original$Baseline"), "contents", "\"\""),
+            Field.of(ofFeature("keys.KeyServer"), "serverName", "\"\""),
             Field.of(Volume.class, "template", "null"),
             Field.of(Template.class, "whole", "null"),
             Field.of(Volume.Source.Copy.class, "snapshot", "null"),

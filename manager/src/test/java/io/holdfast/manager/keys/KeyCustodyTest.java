@@ -80,7 +80,7 @@ class KeyCustodyTest {
                 List.of(addresses),
                 Files.readString(server.ca()),
                 Files.readString(server.certificate()),
-                box.seal(Files.readString(server.key())));
+                box.seal(Files.readString(server.key())), "");
     }
 
     /** Python's cryptography has made this word, by the description in the manual. It must open for ever. */
@@ -170,6 +170,45 @@ class KeyCustodyTest {
     }
 
     @Test
+    void revokedKeyOpensNothingUntilItHasASuccessor(@TempDir Path directory) throws Exception {
+        try (PlayedKeyServer server = new PlayedKeyServer(directory)) {
+            Node running = ready();
+            String id = running.keys.create("vm");
+            running.custody.useServer(login(server, server.address()));
+            server.firstState = 3;
+            ServerHealth revoked = running.custody.askServer(settings(running));
+            assertThat(revoked.revoked()).isTrue();
+            running.keys.require(id);
+            server.down = true;
+            assertThat(running.custody.askServer(settings(running)).after(revoked).revoked()).isTrue();
+            server.down = false;
+
+            Node restarted = start();
+            server.refused = 0x0a; // Get
+            assertThat(restarted.custody.askServer(settings(restarted)).revoked()).isTrue();
+            refused(KeyProblem.KEYS_LOCKED, restarted.custody::rotate);
+            server.refused = 0x01; // Create
+            refused(KeyProblem.KEY_SERVER_FAILED, restarted.custody::rotate);
+            assertThat(restarted.custody.lockedKeys()).containsExactly(id);
+            server.refused = 0;
+            restarted.custody.useServer(login(server, server.address()));
+            restarted.keys.require(id);
+            assertThat(settings(restarted).kekId()).isNotEqualTo(settings(running).kekId());
+        }
+    }
+
+    @Test
+    void clientThatMayNotReadTheStateStillGetsItsKey(@TempDir Path directory) throws Exception {
+        try (PlayedKeyServer server = new PlayedKeyServer(directory)) {
+            server.refused = 0x0b;
+            ready().custody.useServer(login(server, server.address()));
+            Node restarted = start();
+            assertThat(restarted.custody.askServer(settings(restarted)).faultText()).contains("Get Attributes fails");
+            assertThat(restarted.custody.locked()).isFalse();
+        }
+    }
+
+    @Test
     void wrongServerOrWrongKeyChangesNothing(@TempDir Path directory) throws Exception {
         try (PlayedKeyServer server = new PlayedKeyServer(directory);
                 PlayedKeyServer stranger = new PlayedKeyServer(directory.resolve("other"))) {
@@ -183,8 +222,7 @@ class KeyCustodyTest {
             assertThat(server.keys).hasSize(1);
 
             server.keys.set(0, Wrapping.random());
-            assertThatThrownBy(() -> start().custody.askServer(settings(restarted)))
-                    .hasMessageContaining("another key");
+            assertThat(start().custody.askServer(settings(restarted)).faultText()).contains("another key");
         }
     }
 }

@@ -28,14 +28,25 @@ public final class PlayedKeyServer implements AutoCloseable {
     /** It is down after its next client. */
     public volatile boolean once;
 
+    /** KMIP's state of the first key. Later keys are active. */
+    public volatile int firstState = 2;
+
+    /** The operation that it refuses. */
+    volatile int refused;
+
     private final Path directory;
     private final SSLServerSocket listener;
 
     public PlayedKeyServer(Path directory) throws IOException, GeneralSecurityException {
+        this(directory, "127.0.0.1", InstantSource.system());
+    }
+
+    /** Servers of one directory have one authority. The name and the clock are those of this one's certificate. */
+    public PlayedKeyServer(Path directory, String name, InstantSource clock) throws IOException, GeneralSecurityException {
         this.directory = Files.createDirectories(directory.resolve("kmip"));
         CertificateAuthority authority =
                 CertificateAuthority.openOrCreate(this.directory.resolve("pki"), InstantSource.system());
-        IssuedCertificate own = authority.issueForManager(List.of("127.0.0.1"));
+        IssuedCertificate own = CertificateAuthority.openOrCreate(this.directory.resolve("pki"), clock).issueForManager(List.of(name));
         IssuedCertificate client = authority.issueForHost("client");
         Files.writeString(ca(), authority.authorityPem());
         Files.writeString(certificate(), client.certificate());
@@ -79,9 +90,11 @@ public final class PlayedKeyServer implements AutoCloseable {
         while (!listener.isClosed()) {
             try (Socket socket = listener.accept()) {
                 while (!down) {
-                    Ttlv payload = answer(Ttlv.read(socket.getInputStream()).at(0x0f));
+                    Ttlv item = Ttlv.read(socket.getInputStream()).at(0x0f);
+int status = item.at(0x5c).asNumber() == refused ? 1 : 0;
+Ttlv payload = status == 0 ? answer(item) : Ttlv.text(0x7d, "denied");
                     socket.getOutputStream()
-                            .write(structure(0x7b, structure(0x0f, Ttlv.enumeration(0x7f, 0), payload))
+                            .write(structure(0x7b, structure(0x0f, Ttlv.enumeration(0x7f, status), payload))
                                     .encoded());
                 }
             } catch (IOException | IndexOutOfBoundsException over) {
@@ -97,6 +110,10 @@ public final class PlayedKeyServer implements AutoCloseable {
         if (item.at(0x5c).asNumber() == 1) {
             keys.add(Wrapping.random());
             return structure(0x7c, Ttlv.text(0x94, String.valueOf(keys.size() - 1)));
+        }
+        if (item.at(0x5c).asNumber() == 0x0b) {
+            int state = item.at(0x79, 0x94).asText().equals("0") ? firstState : 2;
+            return structure(0x7c, structure(0x08, Ttlv.text(0x0a, "State"), Ttlv.enumeration(0x0b, state)));
         }
         byte[] key = keys.get(Integer.parseInt(item.at(0x79, 0x94).asText()));
         return structure(0x7c, structure(0x8f, structure(0x40, structure(0x45, Ttlv.bytes(0x43, key)))));

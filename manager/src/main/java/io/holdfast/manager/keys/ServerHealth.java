@@ -1,0 +1,29 @@
+package io.holdfast.manager.keys;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the nodes of a key server have said about the key-encryption key.
+ *
+ * @param given some node hands it out, as many do with a revoked key too
+ * @param revoked some node calls it deactivated, compromised or destroyed
+ * @param faults each begins with the address of its node
+ * @param certificateEnds by the address of each node that has answered
+ */
+public record ServerHealth(boolean given, boolean revoked, List<String> faults, Map<String, Instant> certificateEnds) {
+    public ServerHealth {
+        faults = List.copyOf(faults);
+        certificateEnds = Map.copyOf(certificateEnds);
+    }
+
+    public String faultText() {
+        return String.join("; ", faults);
+    }
+
+    /** A server that falls silent has not taken a revocation back. */
+    public ServerHealth after(ServerHealth former) {
+        return new ServerHealth(given, revoked || (former.revoked && !(given && faults.isEmpty())), faults, certificateEnds);
+    }
+}
