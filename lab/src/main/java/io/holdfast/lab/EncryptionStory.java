@@ -98,6 +98,7 @@ final class EncryptionStory {
         Cluster.step(progress, "markers", _ -> mark());
         Cluster.step(progress, "scratch files", _ -> scratch());
         Cluster.step(progress, "backups", _ -> backUp());
+        Cluster.step(progress, "a revoked key", _ -> revoke());
         Cluster.step(progress, "rotation and snapshot", _ -> rotate());
         Cluster.step(progress, "failover without the key server", _ -> failOver(noLimits));
         Cluster.step(progress, "a restart without it", _ -> restartManager());
@@ -200,11 +201,23 @@ final class EncryptionStory {
         long before = keyServer.keysMade();
         type("encryption rotate");
         require(before > 0 && keyServer.keysMade() > before, "the key server has made no new key");
+        require(!api.get("/alarms").toString().contains("alarm-key"), "the rotation has not ended the alarm");
         type("snapshot create " + secret.vm() + " cold");
         // QEMU would abort.
         refused(() -> type("snapshot create " + secret.vm() + " warm --memory"), "encrypted");
         secret.awaitSameBoot();
         return "the guest runs on";
+    }
+
+    private String revoke() {
+        keyServer.revoke(api.get("/encryption").at("/keyServer/keyId").asText());
+        Waiting.until(
+                () -> api.get("/alarms").toString().contains("alarm-key-revoked"),
+                500,
+                WalkSite.PATIENCE_MILLIS,
+                () -> "no alarm tells of the revoked key");
+        secret.awaitSameBoot();
+        return "an alarm asks for a rotation, and the guest runs on";
     }
 
     /** The second host has never run the guest. */

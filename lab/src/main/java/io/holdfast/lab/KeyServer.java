@@ -10,11 +10,13 @@ final class KeyServer {
     private static final String PORT = "5696";
 
     private final Path folder;
+    private final Path script;
     private final Machine machine;
 
     /** Starts it. */
     KeyServer(Lab lab) {
         folder = lab.paths().root().resolve("key-server");
+        script = lab.programs().home().resolve(SCRIPT);
         Path log = lab.paths().log().resolve("key-server.log");
         String address = Network.MANAGEMENT.address(ADDRESS);
         machine = Machine.start(
@@ -26,10 +28,7 @@ final class KeyServer {
                 address);
         lab.fabric().plug(machine.pid(), "keys", Network.MANAGEMENT, ADDRESS);
         await("fib_trie", address, log);
-        Shell.start(
-                log,
-                machine.fullyInside(List.of(
-                        "bash", lab.programs().home().resolve(SCRIPT).toString(), folder.toString(), address, PORT)));
+        Shell.start(log, machine.fullyInside(List.of("bash", script.toString(), folder.toString(), address, PORT)));
         await("tcp", ":%04X ".formatted(Integer.parseInt(PORT)), log);
     }
 
@@ -46,6 +45,17 @@ final class KeyServer {
     String arguments() {
         return "%s:%s --ca %3$s/ca.crt --certificate %3$s/client.crt --key %3$s/client.key"
                 .formatted(Network.MANAGEMENT.address(ADDRESS), PORT, folder);
+    }
+
+    void revoke(String key) {
+        Shell.run(machine.fullyInside(List.of(
+                        "bash",
+                        script.resolveSibling("revoke.sh").toString(),
+                        folder.toString(),
+                        Network.MANAGEMENT.address(ADDRESS),
+                        PORT,
+                        key))
+                .toArray(String[]::new));
     }
 
     /** How many keys it has made, by its own log. */

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import java.time.Duration;
-import java.time.InstantSource;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.manager.keys.PlayedKeyServer;
 import io.holdfast.manager.store.DefinitionsJson;
 import io.holdfast.protocol.disk.KeyIds;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -171,10 +171,14 @@ class EncryptionRoutesTest extends InventoryRig {
             server.firstState = 4;
 
             restart();
-            await().untilAsserted(() -> assertThat(get("/alarms").toString()).contains("alarm-key-revoked", "alarm-keys-locked"));
+            await().untilAsserted(() ->
+                    assertThat(get("/alarms").toString()).contains("alarm-key-revoked", "alarm-keys-locked"));
             assertThat(get("/encryption").at("/keyServer/revoked").asBoolean()).isTrue();
             awaitRunning();
-            assertThat(done(root, "POST", "/encryption/rotate", "").path("state").asText()).isEqualTo("ready");
+            assertThat(done(root, "POST", "/encryption/rotate", "")
+                            .path("state")
+                            .asText())
+                    .isEqualTo("ready");
             assertThat(get("/alarms").toString()).doesNotContain("alarm-key");
         }
     }
@@ -191,7 +195,8 @@ class EncryptionRoutesTest extends InventoryRig {
             assertThat(set.path("warnings").toString()).contains(unfit.address());
 
             restart();
-            await().untilAsserted(() -> assertThat(get("/alarms").toString()).contains("alarm-key-server-node", "KMIP " + server.address()));
+            await().untilAsserted(() -> assertThat(get("/alarms").toString())
+                    .contains("alarm-key-server-node", "KMIP " + server.address()));
             done(root, "PUT", "/encryption/key-server", server.login());
             assertThat(get("/alarms").toString()).doesNotContain("alarm-key");
         }
@@ -206,7 +211,10 @@ class EncryptionRoutesTest extends InventoryRig {
             refused("key-server-failed", root, "PUT", path, server.login());
             refused("key-server-failed", root, "PUT", path, named.replace("kmip.test", "other.test"));
             refused("key-server-name", root, "PUT", path, named.replace("kmip.test", "kmip.test:5696"));
-            assertThat(done(root, "PUT", path, named).at("/keyServer/serverName").asText()).isEqualTo("kmip.test");
+            assertThat(done(root, "PUT", path, named)
+                            .at("/keyServer/serverName")
+                            .asText())
+                    .isEqualTo("kmip.test");
             done(root, "POST", "/encryption/rotate", "");
         }
     }

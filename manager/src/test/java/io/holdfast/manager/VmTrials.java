@@ -313,7 +313,9 @@ final class VmTrials {
         saveRecoveryKey(trials);
         trials.then(typist -> assertThat(Files.getPosixFilePermissions(typist.folder.resolve("recovery.key")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------")));
-        trials.type("encryption set-key-server $kmip --ca $kmipca --certificate $kmipclient --key $kmipkey --server-name 127.0.0.1", "$kmip");
+        trials.type(
+                "encryption set-key-server $kmip --ca $kmipca --certificate $kmipclient --key $kmipkey --server-name 127.0.0.1",
+                "$kmip");
         trials.type("encryption rotate");
         trials.type("encryption show", "KMIP $kmip");
         trials.type("encryption unlock --file $here/recovery.key");

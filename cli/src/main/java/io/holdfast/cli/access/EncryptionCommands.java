@@ -59,10 +59,10 @@ public final class EncryptionCommands implements Runnable {
                         server.exists()
                                 ? "KMIP " + String.join(", ", server.addresses())
                                 : words.of("encryption.builtIn"))
-.add("keyServerName", server.serverName())
+                .add("keyServerName", server.serverName())
                 .add("serverKey", server.keyId())
-.add("serverKeyState", new Cell(server.revoked() ? words.of("encryption.revoked") : "", Style.WARNING))
-.add("keyNodeFaults", new Cell(String.join("; ", server.warnings()), Style.WARNING))
+                .add("serverKeyState", new Cell(server.revoked() ? words.of("encryption.revoked") : "", Style.WARNING))
+                .add("keyNodeFaults", new Cell(String.join("; ", server.warnings()), Style.WARNING))
                 .add("keyServerFault", new Cell(server.problem(), Style.WARNING))
                 .add("rotated", shown.hasRotatedAt() ? View.instant(shown.rotatedAt()) : "")
                 .add("encryptedVms", View.value(shown.encryptedVms()))
@@ -174,17 +174,26 @@ public final class EncryptionCommands implements Runnable {
                             paramLabel = "FILE",
                             description = "PEM: its private key, not encrypted")
                     Path key,
-@Option(names = "--server-name", paramLabel = "NAME", description = "What the certificate of each node must name; default: its address") @Nullable String serverName) {
+            @Option(
+                            names = "--server-name",
+                            paramLabel = "NAME",
+                            description = "What the certificate of each node must name; default: its address")
+                    @Nullable
+                    String serverName) {
         var body = new Api.NewKeyServer()
-                .addresses(addresses).serverName(serverName)
+                .addresses(addresses)
+                .serverName(serverName)
                 .caCertificate(root.text(authority))
                 .clientCertificate(root.text(certificate))
                 .clientKey(root.text(key));
         Session session = root.session();
         String servers = String.join(", ", addresses);
         String answer = session.waitingFor(servers, () -> session.api().put(KEY_SERVER, body.json()));
-List<String> faults = Json.parse(answer, Api.Encryption::new).keyServer().warnings();
-return faults.isEmpty() ? session.done(answer, "encryption.serverSet", servers) : session.done(answer, "encryption.serverSetWithFaults", String.join("; ", faults));
+        List<String> faults =
+                Json.parse(answer, Api.Encryption::new).keyServer().warnings();
+        return faults.isEmpty()
+                ? session.done(answer, "encryption.serverSet", servers)
+                : session.done(answer, "encryption.serverSetWithFaults", String.join("; ", faults));
     }
 
     @Command(name = "remove-key-server", description = "Goes back to the built-in key provider")

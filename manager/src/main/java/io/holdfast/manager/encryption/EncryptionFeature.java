@@ -1,7 +1,5 @@
 package io.holdfast.manager.encryption;
 
-import io.holdfast.manager.keys.ServerHealth;
-import java.util.regex.Pattern;
 import io.holdfast.api.Api;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.frame.Frame;
@@ -13,6 +11,7 @@ import io.holdfast.manager.keys.KeyProblem;
 import io.holdfast.manager.keys.KeyServer;
 import io.holdfast.manager.keys.KeySettings;
 import io.holdfast.manager.keys.RecoveryKey;
+import io.holdfast.manager.keys.ServerHealth;
 import io.holdfast.manager.pki.PemKeyStore;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
@@ -26,6 +25,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The recovery key, the key server, and rotation. No answer is stored for a repeated request: one holds a secret. */
 public final class EncryptionFeature {
@@ -82,7 +82,9 @@ public final class EncryptionFeature {
         return RecoveryKey.read(text);
     }
 
-    /** A faulty node refuses nothing, because a certificate must be renewable while one is away. The answer names it. */
+    /**
+     * A faulty node refuses nothing, because a certificate must be renewable while one is away. The answer names it.
+     */
     private void setServer(Context context) {
         custody.useServer(server(context));
         watch.askServer();
@@ -169,8 +171,10 @@ public final class EncryptionFeature {
                             .addresses(server.addresses())
                             .keyId(settings.source().reference())
                             .serverName(server.serverName().isEmpty() ? null : server.serverName())
-.reachable(health.given() && (health.revoked() || !custody.locked())).revoked(health.revoked())
-.warnings(health.given() ? health.faults() : List.of()).problem(health.given() ? null : health.faultText()));
+                            .reachable(health.given() && (health.revoked() || !custody.locked()))
+                            .revoked(health.revoked())
+                            .warnings(health.given() ? health.faults() : List.of())
+                            .problem(health.given() ? null : health.faultText()));
         }
         return view.recoveryKeyId(settings.recoveryKeyId())
                 .recoveryKeySavedAt(Texts.instant(settings.savedMillis()))

@@ -1,13 +1,12 @@
 package io.holdfast.manager.encryption;
 
-import io.holdfast.manager.keys.ServerHealth;
-import java.util.Map;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.keys.KeyCustody;
 import io.holdfast.manager.keys.KeyServer;
 import io.holdfast.manager.keys.KeySettings;
 import io.holdfast.manager.keys.PeerKeys;
+import io.holdfast.manager.keys.ServerHealth;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.pki.PemKeyStore;
 import io.holdfast.manager.pki.Validity;
@@ -24,6 +23,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,10 @@ final class KeyWatch {
 
     private void warnOfEnd(String subject, String owner, Instant ends) {
         if (ends.isBefore(Instant.ofEpochMilli(frame.wallMillis()).plus(Validity.WARNING))) {
-            alarms.raise(Message.ALARM_CERTIFICATE, subject, List.of(owner, LocalDate.ofInstant(ends, ZoneOffset.UTC).toString()));
+            alarms.raise(
+                    Message.ALARM_CERTIFICATE,
+                    subject,
+                    List.of(owner, LocalDate.ofInstant(ends, ZoneOffset.UTC).toString()));
         } else {
             alarms.clear(subject);
         }
@@ -124,7 +127,8 @@ final class KeyWatch {
         return asked instanceof Asked last
                         && custody.settings() instanceof KeySettings now
                         && last.source().equals(now.source())
-                ? last.health() : NOT_ASKED;
+                ? last.health()
+                : NOT_ASKED;
     }
 
     private boolean hasServer() {
@@ -177,7 +181,8 @@ final class KeyWatch {
     }
 
     void askServer() {
-        if (!(custody.settings() instanceof KeySettings settings) || settings.source().server() == null) {
+        if (!(custody.settings() instanceof KeySettings settings)
+                || settings.source().server() == null) {
             return;
         }
         ServerHealth found = custody.askServer(settings);

@@ -1,15 +1,15 @@
 package io.holdfast.manager.keys;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.SecretBox;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -121,7 +121,9 @@ public final class KeyCustody {
     public synchronized void rotate() {
         ring.refresh();
         List<byte[]> revoked = new ArrayList<>();
-        if (locked() && settings() instanceof KeySettings present && present.source().server() instanceof KeyServer server) {
+        if (locked()
+                && settings() instanceof KeySettings present
+                && present.source().server() instanceof KeyServer server) {
             ServerHealth _ = fetch(server, present, revoked::add);
             if (!revoked.isEmpty()) {
                 rotateTo(server, revoked);
@@ -169,7 +171,8 @@ public final class KeyCustody {
     }
 
     private ServerHealth fetch(KeyServer server, KeySettings settings, Consumer<byte[]> ifRevoked) {
-        return new KmipClient(server, box).fetch(settings.source().reference(), settings.kekId(), ring::hold, ifRevoked);
+        return new KmipClient(server, box)
+                .fetch(settings.source().reference(), settings.kekId(), ring::hold, ifRevoked);
     }
 
     /** @param revoked the present KEK, if it may open the data keys only when the server has made its successor */

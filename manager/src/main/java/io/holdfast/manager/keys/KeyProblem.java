@@ -47,7 +47,8 @@ public enum KeyProblem implements ProblemKind {
             422,
             "A key server has one to four addresses. Write each like kms.example.com:5696.",
             "密钥服务器应有一到四个地址，格式如 kms.example.com:5696。"),
-    KEY_SERVER_NAME(422, "Write the server name like kmip.example.com, without a port.", "服务器名称的格式应如 kmip.example.com，不带端口。"),
+    KEY_SERVER_NAME(
+            422, "Write the server name like kmip.example.com, without a port.", "服务器名称的格式应如 kmip.example.com，不带端口。"),
     KEY_SERVER_FAILED(
             409,
             "The key server gave no key: {0}. Nothing was changed. Check its address and the certificates. If its certificate does not name that address, give the name in it as the server name.",

@@ -10,7 +10,11 @@ import java.util.List;
  * @param serverName what the certificate of each node must name; empty: its address
  */
 public record KeyServer(
-        List<String> addresses, String caCertificate, String clientCertificate, String sealedClientKey, String serverName) {
+        List<String> addresses,
+        String caCertificate,
+        String clientCertificate,
+        String sealedClientKey,
+        String serverName) {
     public KeyServer {
         addresses = List.copyOf(addresses);
     }

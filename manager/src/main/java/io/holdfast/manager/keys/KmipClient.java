@@ -5,11 +5,6 @@ import static io.holdfast.manager.keys.Ttlv.integer;
 import static io.holdfast.manager.keys.Ttlv.structure;
 import static io.holdfast.manager.keys.Ttlv.text;
 
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import io.holdfast.manager.pki.PemKeyStore;
 import io.holdfast.manager.pki.SystemTrust;
 import io.holdfast.manager.store.SecretBox;
@@ -24,14 +19,19 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 
 /** Create, Activate, Get and Get Attributes of KMIP 1.2, over mutual TLS. */
 final class KmipClient {
@@ -153,7 +153,9 @@ final class KmipClient {
 
     private static Answer examine(SSLSocket socket, String identifier, String id) throws IOException {
         socket.startHandshake();
-        Instant end = ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getNotAfter().toInstant();
+        Instant end = ((X509Certificate) socket.getSession().getPeerCertificates()[0])
+                .getNotAfter()
+                .toInstant();
         byte[] key;
         try {
             key = get(socket, identifier);
@@ -174,7 +176,8 @@ final class KmipClient {
             return new Answer(key, revoked(socket, identifier), "", end);
         } catch (IOException untold) {
             // A client that was set up for 0.3.0 may lack this right, and must still get its key.
-            return new Answer(key, false, "Get Attributes fails, so a revocation would go unseen: " + untold.getMessage(), end);
+            return new Answer(
+                    key, false, "Get Attributes fails, so a revocation would go unseen: " + untold.getMessage(), end);
         }
     }
 
@@ -251,7 +254,8 @@ final class KmipClient {
         String name = server.serverName().isEmpty() ? address.getHost() : server.serverName();
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
-            try (SSLSocket socket = (SSLSocket) tls.getSocketFactory().createSocket(plain, name, address.getPort(), true)) {
+            try (SSLSocket socket =
+                    (SSLSocket) tls.getSocketFactory().createSocket(plain, name, address.getPort(), true)) {
                 SSLParameters parameters = socket.getSSLParameters();
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 socket.setSSLParameters(parameters);

@@ -24,6 +24,7 @@ public record ServerHealth(boolean given, boolean revoked, List<String> faults, 
 
     /** A server that falls silent has not taken a revocation back. */
     public ServerHealth after(ServerHealth former) {
-        return new ServerHealth(given, revoked || (former.revoked && !(given && faults.isEmpty())), faults, certificateEnds);
+        return new ServerHealth(
+                given, revoked || (former.revoked && !(given && faults.isEmpty())), faults, certificateEnds);
     }
 }

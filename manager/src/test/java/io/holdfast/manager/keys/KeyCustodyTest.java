@@ -80,7 +80,8 @@ class KeyCustodyTest {
                 List.of(addresses),
                 Files.readString(server.ca()),
                 Files.readString(server.certificate()),
-                box.seal(Files.readString(server.key())), "");
+                box.seal(Files.readString(server.key())),
+                "");
     }
 
     /** Python's cryptography has made this word, by the description in the manual. It must open for ever. */
@@ -180,12 +181,17 @@ class KeyCustodyTest {
             assertThat(revoked.revoked()).isTrue();
             running.keys.require(id);
             server.down = true;
-            assertThat(running.custody.askServer(settings(running)).after(revoked).revoked()).isTrue();
+            assertThat(running.custody
+                            .askServer(settings(running))
+                            .after(revoked)
+                            .revoked())
+                    .isTrue();
             server.down = false;
 
             Node restarted = start();
             server.refused = 0x0a; // Get
-            assertThat(restarted.custody.askServer(settings(restarted)).revoked()).isTrue();
+            assertThat(restarted.custody.askServer(settings(restarted)).revoked())
+                    .isTrue();
             refused(KeyProblem.KEYS_LOCKED, restarted.custody::rotate);
             server.refused = 0x01; // Create
             refused(KeyProblem.KEY_SERVER_FAILED, restarted.custody::rotate);
@@ -193,7 +199,8 @@ class KeyCustodyTest {
             server.refused = 0;
             restarted.custody.useServer(login(server, server.address()));
             restarted.keys.require(id);
-            assertThat(settings(restarted).kekId()).isNotEqualTo(settings(running).kekId());
+            assertThat(settings(restarted).kekId())
+                    .isNotEqualTo(settings(running).kekId());
         }
     }
 
@@ -203,7 +210,8 @@ class KeyCustodyTest {
             server.refused = 0x0b;
             ready().custody.useServer(login(server, server.address()));
             Node restarted = start();
-            assertThat(restarted.custody.askServer(settings(restarted)).faultText()).contains("Get Attributes fails");
+            assertThat(restarted.custody.askServer(settings(restarted)).faultText())
+                    .contains("Get Attributes fails");
             assertThat(restarted.custody.locked()).isFalse();
         }
     }
@@ -222,7 +230,8 @@ class KeyCustodyTest {
             assertThat(server.keys).hasSize(1);
 
             server.keys.set(0, Wrapping.random());
-            assertThat(start().custody.askServer(settings(restarted)).faultText()).contains("another key");
+            assertThat(start().custody.askServer(settings(restarted)).faultText())
+                    .contains("another key");
         }
     }
 }

@@ -42,11 +42,13 @@ public final class PlayedKeyServer implements AutoCloseable {
     }
 
     /** Servers of one directory have one authority. The name and the clock are those of this one's certificate. */
-    public PlayedKeyServer(Path directory, String name, InstantSource clock) throws IOException, GeneralSecurityException {
+    public PlayedKeyServer(Path directory, String name, InstantSource clock)
+            throws IOException, GeneralSecurityException {
         this.directory = Files.createDirectories(directory.resolve("kmip"));
         CertificateAuthority authority =
                 CertificateAuthority.openOrCreate(this.directory.resolve("pki"), InstantSource.system());
-        IssuedCertificate own = CertificateAuthority.openOrCreate(this.directory.resolve("pki"), clock).issueForManager(List.of(name));
+        IssuedCertificate own = CertificateAuthority.openOrCreate(this.directory.resolve("pki"), clock)
+                .issueForManager(List.of(name));
         IssuedCertificate client = authority.issueForHost("client");
         Files.writeString(ca(), authority.authorityPem());
         Files.writeString(certificate(), client.certificate());
@@ -91,8 +93,8 @@ public final class PlayedKeyServer implements AutoCloseable {
             try (Socket socket = listener.accept()) {
                 while (!down) {
                     Ttlv item = Ttlv.read(socket.getInputStream()).at(0x0f);
-int status = item.at(0x5c).asNumber() == refused ? 1 : 0;
-Ttlv payload = status == 0 ? answer(item) : Ttlv.text(0x7d, "denied");
+                    int status = item.at(0x5c).asNumber() == refused ? 1 : 0;
+                    Ttlv payload = status == 0 ? answer(item) : Ttlv.text(0x7d, "denied");
                     socket.getOutputStream()
                             .write(structure(0x7b, structure(0x0f, Ttlv.enumeration(0x7f, status), payload))
                                     .encoded());
