@@ -253,6 +253,9 @@ public interface StorageDriver {
     /** Gives a disk the room for its size, and for so many more snapshots. */
     default void makeRoom(Disk disk, int moreSnapshots) throws IOException {}
 
+    /** Throws while even the deletion of a snapshot would wait for room. QEMU would stand still so long. */
+    default void checkNotFull() throws IOException {}
+
     /** Gives a disk room to spare, for work that nobody watches. */
     default void restoreHeadroom(Disk disk) throws IOException {}
 

@@ -43,7 +43,7 @@ public final class DiskWork {
     void carryOut(LocalRun localRun, List<SnapshotWork> all) {
         RunEnds.Verdict verdict = new RunEnds.Verdict(EndCause.END_CAUSE_DISKS_DONE, "");
         try {
-            checkReverts(localRun, all);
+            checkFirst(localRun, all);
             for (SnapshotWork work : all) {
                 for (Disk disk : work.getDisksList()) {
                     carryOut(localRun, work, disk);
@@ -72,9 +72,12 @@ public final class DiskWork {
     }
 
     /** A revert that stops between two disks leaves a VM that must not start. So all are looked at before any write. */
-    private void checkReverts(LocalRun localRun, List<SnapshotWork> all) throws IOException, InterruptedException {
+    private void checkFirst(LocalRun localRun, List<SnapshotWork> all) throws IOException, InterruptedException {
         try {
             for (SnapshotWork work : all) {
+                // On a full pool, qemu-img would wait even to open the image.
+                Drivers.checkNotFull(
+                        work.getDisksList(), parts.environment().get().datastores());
                 for (Disk disk :
                         work.getAction() == SnapshotAction.SNAPSHOT_REVERT ? work.getDisksList() : List.<Disk>of()) {
                     if (!holds(localRun, disk, work.getTag())) {

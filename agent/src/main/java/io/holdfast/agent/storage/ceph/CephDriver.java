@@ -9,6 +9,7 @@ import io.holdfast.agent.storage.Login;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.system.StorageFullException;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Disk;
@@ -169,6 +170,21 @@ public record CephDriver(Datastore datastore) implements StorageDriver {
         try (Rados rados = Rados.connect(datastore.getCeph());
                 RbdImage image = new RbdImage(rados, disk.getVolume())) {
             new MemberClients(rados, image).note(vmId, run, lives);
+        }
+    }
+
+    @Override
+    public void makeRoom(Disk disk, int moreSnapshots) throws IOException {
+        checkNotFull();
+    }
+
+    @Override
+    public void checkNotFull() throws IOException {
+        try (Rados rados = Rados.connect(datastore.getCeph())) {
+            if (CephState.full(rados)) {
+                throw new StorageFullException("Ceph pool " + rados.pool()
+                        + " is full; delete a volume, raise its quota or add a disk, and then try again");
+            }
         }
     }
 }

@@ -84,6 +84,11 @@ public final class CephState {
         return new Room(stored, quota == 0 ? free : Math.clamp(quota - stored, 0, free));
     }
 
+    /** The monitors set this flag for a full OSD, and for a quota that is used up. */
+    static boolean full(Rados rados) throws IOException {
+        return List.of(pool(rados).get("flags_names").getAsString().split(",")).contains("full");
+    }
+
     static JsonObject pool(Rados rados) throws IOException {
         return find(rados.ask("osd pool ls", Map.of("detail", "detail")), "pool_name", rados.pool());
     }

@@ -7,6 +7,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,12 +24,17 @@ public final class RbdImage implements AutoCloseable {
 
     private static final String LOCK = "rbd_lock";
     private static final int TOO_SMALL = -34;
+    private static final int NOT_EMPTY = -39;
     private static final long TEXT_BYTES = 4096;
     private static final int MOST_ENTRIES = 512;
     /** Of rbd_image_watcher_t, which begins with its address, and of rbd_snap_info_t, which ends with its name. */
     private static final long ENTRY_BYTES = 24;
 
     private static final long SNAPSHOT_NAME_AT = 16;
+    // Of rbd_snap_namespace_type_t. Ceph itself removes the other kinds, such as those of mirroring, with the image.
+    private static final int USER_SNAPSHOT = 0;
+    private static final int GROUP_SNAPSHOT = 1;
+
     private static final long ANSWER_MILLIS = 3000;
 
     private record Lock(String client, String cookie, String address) {}
@@ -69,6 +75,8 @@ public final class RbdImage implements AutoCloseable {
 
     /** Makes a thin image. */
     public static void create(Rados rados, String name, long sizeBytes, boolean shared) throws IOException {
+        // A removal passes through this object, and a pool that is full by then could not create it.
+        rados.write("rbd_trash", 0, new byte[0]);
         try (Arena arena = Arena.ofConfined()) {
             rados.check(
                     "create image " + name,
@@ -112,8 +120,17 @@ public final class RbdImage implements AutoCloseable {
             }
         }
         int result = LibCeph.call("rbd_remove", rados.io(), name);
+        if (result == NOT_EMPTY) {
+            throw new IOException(
+                    "image " + name + " has clones; first flatten or remove those that this lists: rbd children --all "
+                            + rados.pool() + "/" + name);
+        }
         if (result != Rados.NOT_FOUND) {
             rados.check("remove image " + name, result);
+        } else if (opens(rados, name)) {
+            // Librbd hides that the move to the trash has failed, and then misses the image there.
+            throw new IOException("Ceph has not removed image " + name + "; if pool " + rados.pool()
+                    + " is full, first raise its quota or add a disk");
         }
     }
 
@@ -145,16 +162,42 @@ public final class RbdImage implements AutoCloseable {
         }
     }
 
+    /** Looks at all before the first one goes. */
     private void removeSnapshots() throws IOException {
         MemorySegment entries = arena.allocate(MOST_ENTRIES * ENTRY_BYTES, Long.BYTES);
         int count =
                 LibCeph.call("rbd_snap_list", image, entries, arena.allocateFrom(ValueLayout.JAVA_INT, MOST_ENTRIES));
         rados.check("list the snapshots of " + name, count);
         List<String> snapshots = texts(entries, count, SNAPSHOT_NAME_AT);
+        long[] ids = IntStream.range(0, count)
+                .mapToLong(index -> entries.get(ValueLayout.JAVA_LONG, index * ENTRY_BYTES))
+                .toArray();
         LibCeph.call("rbd_snap_list_end", entries);
-        for (String snapshot : snapshots) {
+        List<String> removable = new ArrayList<>();
+        for (int index = 0; index < count; index++) {
+            String snapshot = snapshots.get(index);
+            int kind = ofSnapshot("rbd_snap_get_namespace_type", ids[index]);
+            if (kind == GROUP_SNAPSHOT) {
+                throw new IOException("image " + name
+                        + " has a snapshot of its group; first take it out with rbd group image remove");
+            }
+            if (kind == USER_SNAPSHOT) {
+                if (ofSnapshot("rbd_snap_is_protected", snapshot) != 0) {
+                    throw new IOException("image " + name + " has a protected snapshot; first type: rbd snap unprotect "
+                            + rados.pool() + "/" + name + "@" + snapshot);
+                }
+                removable.add(snapshot);
+            }
+        }
+        for (String snapshot : removable) {
             rados.check("remove snapshot " + snapshot, LibCeph.call("rbd_snap_remove", image, snapshot));
         }
+    }
+
+    private int ofSnapshot(String function, Object idOrName) throws IOException {
+        MemorySegment value = arena.allocate(ValueLayout.JAVA_INT);
+        rados.check("read a snapshot of " + name, LibCeph.call(function, image, idOrName, value));
+        return value.get(ValueLayout.JAVA_INT, 0);
     }
 
     /** Gives fewer bytes at the end of the image. */

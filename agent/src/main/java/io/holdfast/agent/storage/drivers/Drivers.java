@@ -182,6 +182,13 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
         }
     }
 
+    /** See {@link StorageDriver#checkNotFull}. */
+    public static void checkNotFull(List<Disk> disks, Map<String, Datastore> datastores) throws IOException {
+        for (String id : disks.stream().map(Disk::getDatastoreId).distinct().toList()) {
+            of(id, datastores).checkNotFull();
+        }
+    }
+
     /** See {@link StorageDriver#restoreHeadroom}. A failure is only logged: the work may well do without. */
     public void restoreHeadroom(Disk disk, Map<String, Datastore> datastores) {
         try {

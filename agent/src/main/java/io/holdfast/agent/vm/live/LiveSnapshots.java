@@ -193,6 +193,14 @@ public final class LiveSnapshots {
             try {
                 List<Node> nodes = nodes(
                         run.uuid(), FirmwareVolume.guestDisks(asked.getWork().getDisksList()));
+                // Both actions delete what they find under the tag.
+                if (nodes.stream()
+                        .anyMatch(node ->
+                                node.snapshots().containsKey(asked.getWork().getTag()))) {
+                    Drivers.checkNotFull(
+                            asked.getWork().getDisksList(),
+                            parts.environment().get().datastores());
+                }
                 return switch (asked.getWork().getAction()) {
                     case SNAPSHOT_CREATE -> take(id, run, asked.getWork(), nodes);
                     case SNAPSHOT_DELETE -> {
