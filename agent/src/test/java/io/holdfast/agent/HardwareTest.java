@@ -205,6 +205,23 @@ class HardwareTest {
     }
 
     @Test
+    void guestThatPutsItselfToSleepIsWoken() throws Exception {
+        Side one = side(
+                1,
+                new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1"),
+                open(new TestNetwork(directory.resolve("net"), "guest.bin")));
+        one.done(Command.newBuilder().setStartVm(definition(one, 1, "qemu64")));
+        one.host().awaitGuestWrites(SOON);
+        one.agent().kill();
+        // What a guest writes into ACPI's control register for S3.
+        one.host().run("virsh", "qemu-monitor-command", VM, "--hmp", "o /h 0x604 0x2400");
+        await().atMost(SOON).until(() -> one.virsh("domstate").contains("pmsuspended"));
+        one.agent().start();
+        await().atMost(SOON).until(() -> one.virsh("domstate").contains("running"));
+        one.host().awaitGuestWrites(SOON);
+    }
+
+    @Test
     void guestsOfOneNameShareAHostAndKeepTheirAddresses() throws Exception {
         TestAuthority authority = new TestAuthority(directory.resolve("pki"), "127.0.0.1", "host-1");
         authority.issueAgent("host-2");

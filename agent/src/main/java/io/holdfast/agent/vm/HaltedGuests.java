@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Ends runs whose QEMU lives on although the guest can never go on. Libvirt calls such a guest "paused (unknown)", so
  * QEMU itself is asked. Only its run states internal-error, guest-panicked and shutdown end a run: no pause that a
- * person or Holdfast has asked for is one of them.
+ * person or Holdfast has asked for is one of them. A guest that has put itself to sleep is woken.
  */
 public final class HaltedGuests {
     /** The manager knows such an end by this beginning of its detail. */
@@ -101,6 +101,7 @@ public final class HaltedGuests {
                 case "internal-error" -> end(run, EndCause.END_CAUSE_CRASHED, HALTED + kvmError(run));
                 case "guest-panicked" -> end(run, EndCause.END_CAUSE_CRASHED, HALTED + "the guest has panicked");
                 case "shutdown" -> switchedOff(run);
+                case "suspended" -> wake(hypervisor, run);
                 default -> off.remove(run.uuid());
             }
         } catch (Hypervisor.Failure e) {
@@ -112,6 +113,12 @@ public final class HaltedGuests {
     private static String runState(Hypervisor hypervisor, LocalRun run) throws Hypervisor.Failure {
         Matcher status = STATUS.matcher(hypervisor.monitor(run.uuid(), QUESTION));
         return status.find() ? status.group(1) : "";
+    }
+
+    /** Desktop systems go to sleep when they are idle, and then serve nobody. Waking undoes no other pause. */
+    private static void wake(Hypervisor hypervisor, LocalRun run) throws Hypervisor.Failure {
+        String answer = hypervisor.monitor(run.uuid(), "{\"execute\":\"system_wakeup\"}");
+        LOG.info("VM {} has put itself to sleep, and is woken: {}", run.vmId(), answer);
     }
 
     private void switchedOff(LocalRun run) {

@@ -100,6 +100,19 @@ class HaltedGuestsTest {
     }
 
     @Test
+    void onlyASleepingGuestIsWokenAndNotWhileItIsParked() {
+        status = "paused";
+        told();
+        status = "suspended";
+        excused = true;
+        told();
+        assertThat(asked).noneMatch(command -> command.contains("system_wakeup"));
+        excused = false;
+        told();
+        assertThat(asked.getLast()).contains("system_wakeup");
+    }
+
+    @Test
     void qemuIsNotAskedWhereTheQuestionWouldHangOrTheReasonIsKnown() {
         pause = Pause.WISHED;
         told();
