@@ -12,8 +12,9 @@ import java.util.List;
  * @param parts the addresses of all that a guest gets with it, sorted
  * @param needs those, and the controller of a USB device: no other guest may have any of them
  * @param usbNumber by which libvirt finds a USB device on its bus. It changes whenever the device is plugged in
+ * @param barBytes the address space that the BARs of its parts take
  */
-public record Device(HostDevice facts, List<String> parts, List<String> needs, String usbNumber) {
+public record Device(HostDevice facts, List<String> parts, List<String> needs, String usbNumber, long barBytes) {
     /** The lab names a made-up one. */
     public static final Path SYSFS = Path.of(System.getenv().getOrDefault("HOLDFAST_DEVICE_SYSFS", "/sys"));
 

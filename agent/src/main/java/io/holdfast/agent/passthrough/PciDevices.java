@@ -37,6 +37,8 @@ final class PciDevices {
     /** Nothing shows whether the host uses these, and a busy driver does not let go. Libvirt would wait for it. */
     private static final List<String> ACCELERATOR = List.of("03", "0b40", "10", "12");
 
+    private static final int BARS = 6;
+
     private final Path sys;
     private final Path all;
     private final HostUses uses;
@@ -106,7 +108,23 @@ final class PciDevices {
             obstacle = obstacle.or(parentDown(parent));
         }
         Collections.sort(functions);
-        return new Device(obstacle.of(device), functions, functions, "");
+        return new Device(obstacle.of(device), functions, functions, "", barBytes(functions));
+    }
+
+    /** Each line has the first and the last address. Those after the BARs are of the ROM and of virtual functions. */
+    private long barBytes(List<String> functions) throws IOException {
+        long bytes = 0;
+        for (String function : functions) {
+            for (String line : Sysfs.text(all.resolve(function), "resource")
+                    .lines()
+                    .limit(BARS)
+                    .toList()) {
+                String[] range = line.replace("0x", "").split(" ", -1);
+                long last = Long.parseUnsignedLong(range[1], 16);
+                bytes += last == 0 ? 0 : last - Long.parseUnsignedLong(range[0], 16) + 1;
+            }
+        }
+        return bytes;
     }
 
     /** VFIO gives only whole groups. A label stands for one card, such as a GPU with its audio function. */

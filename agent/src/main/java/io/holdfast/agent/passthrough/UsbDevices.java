@@ -62,7 +62,7 @@ final class UsbDevices {
                     .filter(PciDevices::isAddress)
                     .reduce((_, last) -> last)
                     .ifPresent(needs::add);
-            found.add(new Device(obstacle.of(device), List.of(device.getAddress()), needs, number));
+            found.add(new Device(obstacle.of(device), List.of(device.getAddress()), needs, number, 0));
         }
         return found;
     }

@@ -4,6 +4,7 @@ import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.passthrough.GivenDevice;
+import io.holdfast.agent.passthrough.PciWindow;
 import io.holdfast.agent.storage.DiskSource;
 import io.holdfast.agent.storage.PrivateFiles;
 import io.holdfast.agent.storage.SharedDiskXml;
@@ -92,7 +93,8 @@ public final class DomainXml {
                 environment.hostId(), start.getVmId(), start.getRun(), List.copyOf(Admission.leasedDatastores(start)));
         String name = DomainNames.domain(start.getVmName(), uuid(start.getVmId()));
         LayoutXml layout = new LayoutXml(start, given);
-        Shape shape = new Shape(start, environment.kvm());
+        PciWindow window = PciWindow.of(start, given);
+        Shape shape = new Shape(start, environment.kvm(), window.addressBits());
         IoXml io = IoXml.atStart(start);
         Hardware hardware = start.getHardware();
         Xml placed = element("holdfast:placement")
@@ -125,7 +127,7 @@ public final class DomainXml {
                 .add(element("on_reboot").text("restart"))
                 .add(element("on_crash").text("destroy"))
                 .add(devices(start, name, layout, io, environment))
-                .add(overrides(start, layout))
+                .add(window.xml(), overrides(start, layout))
                 .toString();
     }
 

@@ -251,4 +251,13 @@ class PassthroughTest {
         look.addTo(report);
         return report.getDevices().getDevicesList();
     }
+
+    @Test
+    void barsOfAllPartsCountButNotThoseOfVirtualFunctions() throws IOException {
+        String unused = "0x0000000000000000 0x0000000000000000 0x0000000000000000\n";
+        String large = "0x0000380000000000 0x0000381fffffffff 0x000000000014220c\n";
+        write(pci(CARD, "0302", 1), "resource", unused + large + unused.repeat(5) + large);
+        write(pci(MATE, "0403", 1), "resource", "0x00000000fb080000 0x00000000fb083fff 0x0000000000040200");
+        assertThat(Device.all(sys("")).getFirst().barBytes()).isEqualTo((128L << 30) + 16384);
+    }
 }

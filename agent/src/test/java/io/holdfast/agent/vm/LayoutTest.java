@@ -82,7 +82,17 @@ class LayoutTest {
                     host, "pc virtio-blk 1 1", "bus='0x00' slot='0x1e' function='0x0' multifunction='on'");
             devicesOfTheHostTakeNoStoredSlot(
                     host, "q35 sata 6 1", "bus='0x0b' slot='0x00' function='0x0' multifunction='on'");
+            largeCardGetsItsAddressSpace(host);
         }
+    }
+
+    private void largeCardGetsItsAddressSpace(TestHost host) throws Exception {
+        StartVm.Builder start = start(List.of("q35", "sata", "1", "1"));
+        start.getHardwareBuilder().setUefi(true).setCpuModel("qemu64");
+        Device card = device(false, "00ee:02:00.0").device();
+        GivenDevice large = new GivenDevice(new Device(card.facts(), card.parts(), List.of(), "", 128L << 30), "", 0);
+        assertThat(definition(host, DomainXml.of(start.build(), ENVIRONMENT, false, List.of(large))))
+                .contains("<maxphysaddr mode='emulate' bits='41'/>", "X-PciMmio64Mb,string=1048576");
     }
 
     private void devicesOfTheHostTakeNoStoredSlot(TestHost host, String vm, String placeOfCard) throws Exception {
@@ -118,7 +128,7 @@ class LayoutTest {
                 .setProductId("0001")
                 .setNetworkFunction(networkFunction)
                 .build();
-        return new GivenDevice(new Device(facts, List.of(parts), List.of(), "12"), "52:54:00:00:00:77", 7);
+        return new GivenDevice(new Device(facts, List.of(parts), List.of(), "12", 0), "52:54:00:00:00:77", 7);
     }
 
     private StartVm.Builder start(List<String> words) {

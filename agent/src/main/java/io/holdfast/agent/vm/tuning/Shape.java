@@ -48,8 +48,16 @@ public final class Shape {
     private final int nodes;
     private final long bytes;
 
+    private final int leastAddressBits;
+
     /** @throws IllegalArgumentException the nodes can't have equal parts, or there are too many cores */
     public Shape(StartVm start, boolean kvm) {
+        this(start, kvm, 0);
+    }
+
+    /** @param leastAddressBits what its passthrough devices need */
+    public Shape(StartVm start, boolean kvm, int leastAddressBits) {
+        this.leastAddressBits = leastAddressBits;
         gaps = kvm;
         arm = Virt.is(start.getHardware());
         tuning = start.getHardware().getTuning();
@@ -142,8 +150,8 @@ public final class Shape {
         boolean tuned = tuning.getFast() || tuning.getHugePages() || nodes > 1 || memoryGrows();
         return element("maxphysaddr")
                 .with("mode", "emulate")
-                .with("bits", Long.SIZE - Long.numberOfLeadingZeros(top))
-                .onlyIf(tuned && most > MOST_BYTES_IN_40_BITS);
+                .with("bits", Math.max(leastAddressBits, Long.SIZE - Long.numberOfLeadingZeros(top)))
+                .onlyIf(leastAddressBits > 0 || (tuned && most > MOST_BYTES_IN_40_BITS));
     }
 
     /**
