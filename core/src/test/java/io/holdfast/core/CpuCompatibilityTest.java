@@ -409,4 +409,13 @@ class CpuCompatibilityTest {
         done(new Request.ChangeVm(vm().withName("other")));
         assertThat(vm().cpuCores()).isEqualTo(256);
     }
+
+    @Test
+    void guestGetsAmxOnlyWithAModelThatDescribesIt() {
+        HostCpu withoutTsx = debian13("Intel", "Icelake-Server-noTSX qemu64", "amx-int8 amx-tile avx2");
+        hosts(withoutTsx, withoutTsx, withoutTsx);
+        assertThat(startOn(1, auto(1))).isEqualTo("Icelake-Server-noTSX,+avx2");
+        assertThat(new CpuBaseline("Intel", "SapphireRapids", withoutTsx.features()).asCpuModel(false))
+                .isEqualTo("SapphireRapids,+amx-int8,+amx-tile,+avx2");
+    }
 }

@@ -36,6 +36,9 @@ public record CpuBaseline(String vendor, String model, List<String> features) {
             "Westmere",
             "Nehalem");
 
+    /** Only these have the CPUID leaves that describe AMX. With another model, programs would read wrong tile sizes. */
+    private static final Set<String> DESCRIBE_AMX = Set.of("GraniteRapids", "SapphireRapids");
+
     private static final List<String> AMD = List.of("EPYC-Genoa", "EPYC-Milan", "EPYC-Rome", "EPYC");
 
     /** Every host has it, also one that is itself a guest. */
@@ -120,6 +123,7 @@ public record CpuBaseline(String vendor, String model, List<String> features) {
     public String asCpuModel(boolean nested) {
         return features.stream()
                 .filter(feature -> nested || !(SVM.contains(feature) || feature.startsWith("vmx")))
+                .filter(feature -> DESCRIBE_AMX.contains(model) || !feature.startsWith("amx-"))
                 .map(feature -> ",+" + feature)
                 .collect(Collectors.joining("", model, ""));
     }
