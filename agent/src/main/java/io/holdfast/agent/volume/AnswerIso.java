@@ -12,6 +12,9 @@ import java.util.List;
 final class AnswerIso {
     static final String FILE = "Autounattend.xml";
 
+    /** The sources differ on which name a Windows reads after Sysprep, so the ISO has both. */
+    private static final String OTHER_NAME = "unattend.xml";
+
     private AnswerIso() {}
 
     static void write(Path image, String answers) throws IOException, InterruptedException {
@@ -22,8 +25,17 @@ final class AnswerIso {
         try {
             Files.writeString(file, answers);
             // Joliet carries the name, which is too long for plain ISO 9660.
-            DiskTools.run(
-                    List.of("xorrisofs", "-quiet", "-J", "-V", "ANSWERS", "-o", made.toString(), file.toString()));
+            DiskTools.run(List.of(
+                    "xorrisofs",
+                    "-quiet",
+                    "-J",
+                    "-V",
+                    "ANSWERS",
+                    "-o",
+                    made.toString(),
+                    "-graft-points",
+                    FILE + "=" + file,
+                    OTHER_NAME + "=" + file));
             byte[] iso = Files.readAllBytes(made);
             // As closed to others as a disk is. Any other ISO stays readable for all.
             Files.deleteIfExists(image);

@@ -136,9 +136,12 @@ public class VolumeFilesTest {
         Path image = folder.resolve("answers.iso");
         assertThat(Files.getPosixFilePermissions(image)).doesNotContain(PosixFilePermission.OTHERS_READ);
         // Windows reads the names of Joliet, not those of Rock Ridge.
-        String extract = "osirrox -read_fs norock -indev " + image + " -extract /Autounattend.xml " + read + "/found";
-        DiskTools.run(List.of(extract.split(" ")));
-        assertThat(Files.readString(read.resolve("found"))).isEqualTo("<unattend>密码</unattend>");
+        for (String name : List.of("Autounattend.xml", "unattend.xml")) {
+            String extract =
+                    "osirrox -read_fs norock -indev " + image + " -extract /" + name + " " + read.resolve(name);
+            DiskTools.run(List.of(extract.split(" ")));
+            assertThat(Files.readString(read.resolve(name))).isEqualTo("<unattend>密码</unattend>");
+        }
         assertThat(volumes().create(command).getOutcome()).as("repeated").isEqualTo(Outcome.DONE);
         assertThat(files()).containsExactly("answers.iso");
     }

@@ -23,7 +23,7 @@ final class GuestScript {
             + " elseif ('%2$s' -and -not $system.PartOfDomain) { $fault = 15 }"
             + " elseif ('%3$s' -and -not (Get-NetIPAddress -IPAddress '%3$s' -ErrorAction Ignore)) { $fault = 13 };"
             + " $setup = Get-ItemProperty 'HKLM:\\SOFTWARE\\Microsoft\\Windows\\CurrentVersion\\Setup\\State';"
-            + " if ($fault -and $setup.ImageState -ne 'IMAGE_STATE_COMPLETE') { exit 10 }; exit $fault";
+            + " if ($setup.ImageState -ne 'IMAGE_STATE_COMPLETE') { exit 10 }; exit $fault";
 
     private GuestScript() {}
 
