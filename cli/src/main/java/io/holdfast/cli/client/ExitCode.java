@@ -17,6 +17,9 @@ public final class ExitCode {
     /** The command was done, and found that something is not well. */
     public static final int NOT_WELL = 6;
 
+    /** Nothing is wrong with a record of a failover, but only another version can repeat its steps. */
+    public static final int OTHER_VERSION = 7;
+
     private static final int HTTP_BAD_REQUEST = 400;
     private static final int HTTP_NOT_FOUND = 404;
     private static final int HTTP_SERVER_ERROR = 500;

@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
             "3:what was named does not exist",
             "4:refused: invalid, or in conflict with the present state",
             "5:no manager answers at the address",
-            "6:done, and something is not well: see what was printed"
+            "6:done, and something is not well: see what was printed",
+            "7:a record is signed, but another version must verify it"
         })
 public final class Holdfast implements Runnable {
 

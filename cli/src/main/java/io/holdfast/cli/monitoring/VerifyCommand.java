@@ -79,7 +79,11 @@ public final class VerifyCommand implements Callable<Integer> {
         } else {
             print(session, found, result, signer);
         }
-        return result.equals("sound") ? ExitCode.OK : ExitCode.NOT_WELL;
+        return switch (result) {
+            case "sound" -> ExitCode.OK;
+            case "other-version" -> ExitCode.OTHER_VERSION;
+            default -> ExitCode.NOT_WELL;
+        };
     }
 
     private byte[] read() {
@@ -110,7 +114,12 @@ public final class VerifyCommand implements Callable<Integer> {
         String version = header == null ? "" : header.version();
         String verdict =
                 words.of("verify." + result, found.repeated(), found.starts().size(), version, found.detail());
-        session.terminal().line(session.terminal().paint(result.equals("sound") ? Style.GOOD : Style.BAD, verdict));
+        Style style = switch (result) {
+            case "sound" -> Style.GOOD;
+            case "other-version" -> Style.WARNING;
+            default -> Style.BAD;
+        };
+        session.terminal().line(session.terminal().paint(style, verdict));
         if (header != null && !header.complete()) {
             session.terminal().line(words.of("verify.cut"));
         }
