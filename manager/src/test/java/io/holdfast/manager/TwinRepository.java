@@ -39,6 +39,11 @@ final class TwinRepository {
     volatile boolean slowCopy;
 
     volatile boolean full;
+
+    /** Further backups that a list of all begins with, as a host streams them. */
+    volatile ByteString older = ByteString.EMPTY;
+
+    volatile List<String> lastPruned = List.of();
     /** What new backups claim to build on. */
     volatile List<StoredBackup> parents = List.of();
 
@@ -132,7 +137,12 @@ final class TwinRepository {
                             work.getTake().toBuilder().setBackup(backup).build());
                 }
             }
-            case LIST ->
+            case LIST -> {
+                if (work.getList().getStreamed() && asked.getOutputBytes() < older.size()) {
+                    int from = (int) asked.getOutputBytes();
+                    progress.setFinished(false)
+                            .setOutput(older.substring(from, Math.min(older.size(), from + (128 << 10))));
+                }
                 backups.forEach((id, take) -> {
                     if (BackupSignatures.reference(take.getBackup())
                             .startsWith(work.getList().getBackupId())) {
@@ -146,6 +156,7 @@ final class TwinRepository {
                                                 .setSizeBytes(1 << 20)));
                     }
                 });
+            }
             case STORE_FILE -> store(work.getStoreFile(), asked, progress);
             case FETCH_FILE ->
                 progress.setFinished(asked.getOutputBytes() > 0)
@@ -173,6 +184,7 @@ final class TwinRepository {
             case PIN -> pins.add(work.getPin());
             case AWAIT_COPY -> progress.setFinished(!slow && !slowCopy);
             case PRUNE -> {
+                lastPruned = work.getPrune().getBackupIdsList();
                 cleanedUp.addAll(work.getPrune().getBrokenVmIdsList());
                 work.getPrune()
                         .getBackupIdsList()

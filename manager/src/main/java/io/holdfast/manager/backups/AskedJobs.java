@@ -128,8 +128,11 @@ public record AskedJobs(
 
     /** The former try may have succeeded. If it still runs, its bitmap must not pass for that of the new one. */
     private void backUpAgain(BackupJob job) throws IOException, InterruptedException {
-        Optional<StoredBackup> made = tasks.client().list(job.repository, _ -> job.check()).stream()
-                .filter(backup -> backup.getBackupId().equals(job.backupId) && !backup.getDamaged())
+        Optional<StoredBackup> made = tasks
+                .client()
+                .list(job)
+                .all(backup -> backup.getBackupId().equals(job.backupId) && !backup.getDamaged())
+                .stream()
                 .filter(tasks.client().signatures().verifier(job.repository))
                 .findFirst();
         if (made.isEmpty()) {

@@ -5,7 +5,7 @@ import io.holdfast.manager.problem.Words;
 import java.io.IOException;
 
 /** Ends work with a repository, with the reason for people. */
-final class BackupFailure extends IOException {
+class BackupFailure extends IOException {
     private final transient Words words;
 
     BackupFailure(Words words) {

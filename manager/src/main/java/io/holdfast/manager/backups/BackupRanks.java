@@ -4,7 +4,6 @@ import io.holdfast.core.dates.WallDates;
 import io.holdfast.protocol.agent.StoredBackup;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Ranks each new backup above all others in its repository, whatever the clock said when those were made. */
 final class BackupRanks {
@@ -21,8 +20,8 @@ final class BackupRanks {
         return byLocation.get(location) instanceof Highest known && known.epoch() == epoch;
     }
 
-    synchronized void saw(String location, long epoch, Stream<StoredBackup> verified) {
-        long rank = verified.mapToLong(BackupRanks::of).reduce(highest(location).rank(), Math::max);
+    synchronized void saw(String location, long epoch, long highestVerified) {
+        long rank = Math.max(highest(location).rank(), highestVerified);
         byLocation.put(location, new Highest(rank, epoch));
     }
 

@@ -149,12 +149,16 @@ public record BackupRoutes(
     private void list(Context context) {
         String vm = context.queryParam("vm");
         Repository repository = repository(context);
-        List<StoredBackup> all = tasks.client().list(repository).stream()
-                .filter(backup -> !SiteBackups.isOne(backup))
-                .toList();
+        List<Vm> living = tasks.vms();
+        List<StoredBackup> all =
+                tasks
+                        .client()
+                        .ask(repository, list -> vm == null ? list.all(_ -> true) : list.ofVm(vm, living))
+                        .stream()
+                        .filter(backup -> !SiteBackups.isOne(backup))
+                        .toList();
         BackupHistory history = tasks.history(repository, all);
         long readBefore = new RepositoryChecks(tasks).of(repository).wholeBefore();
-        List<Vm> living = tasks.vms();
         Predicate<BackupHistory.Backup> wanted = vm == null ? backup -> true : history.of(vm, living);
         Map<String, Vm> present =
                 living.stream().collect(Collectors.toMap(Lineage::of, each -> each, (one, other) -> one));
@@ -221,8 +225,8 @@ public record BackupRoutes(
         Repository repository = deletable(context);
         String id = backupId(context);
         tasks.requireNotRestored(repository, id);
-        if (tasks.client().list(repository).stream()
-                .noneMatch(backup -> backup.getBackupId().equals(id))) {
+        if (!tasks.client()
+                .ask(repository, list -> list.any(backup -> backup.getBackupId().equals(id)))) {
             throw ProblemException.of(ProblemText.NOT_FOUND, "backup", id);
         }
         BackupJob job = new BackupJob(JobKind.PRUNE, repository, null);

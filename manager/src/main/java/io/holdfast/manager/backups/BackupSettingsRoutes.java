@@ -102,8 +102,8 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
         fields.end();
         // First, so that a mistyped location at a second site gets no new repository.
         if (!key.isEmpty()
-                && tasks.client().list(repository).stream()
-                        .noneMatch(backup -> BackupSignatures.signedWith(key, backup))) {
+                && !tasks.client()
+                        .ask(repository, list -> list.any(backup -> BackupSignatures.signedWith(key, backup)))) {
             throw ProblemException.about("signingSecret", ProblemText.BACKUP_KEY, repository.name());
         }
         tasks.client().prove(repository);

@@ -30,6 +30,7 @@ import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.TakeBackup;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -188,7 +189,22 @@ public record BackupTasks(
 
     /** Deletes old site backups, and what {@link Pruning} gives up. */
     public void prune(BackupJob job) throws IOException, InterruptedException {
-        List<StoredBackup> all = client.list(job.repository, progress -> job.check());
+        List<String> owners = Stream.concat(
+                        Stream.of(SiteBackups.SITE),
+                        vms().stream().map(vm -> vm.id().value()))
+                .toList();
+        List<String> expired = new ArrayList<>();
+        boolean _ = client.list(job).inParts(owners, part -> {
+            expired(job, part).limit(DELETED_AT_ONCE - expired.size()).forEach(expired::add);
+            return expired.size() < DELETED_AT_ONCE;
+        });
+        // A restore may have begun while a later part was listed.
+        Set<String> restored = restores(job.repository).keySet();
+        expired.removeIf(reference -> restored.contains(reference.split("@", 2)[0]));
+        deleteUnlessPinned(job, expired);
+    }
+
+    private Stream<String> expired(BackupJob job, List<StoredBackup> all) {
         Predicate<StoredBackup> verified = client.signatures().verifier(job.repository);
         Set<String> needed = new HashSet<>(restores(job.repository).keySet());
         // Backups with a date in the future must not push the real last one out.
@@ -211,14 +227,9 @@ public record BackupTasks(
                                 verified.test(backup) && !backup.getDamaged()))
                         .toList(),
                 wallMillis.getAsLong());
-        deleteUnlessPinned(
-                job,
-                Stream.concat(
-                                SiteBackups.expired(all, client.signatures()).stream()
-                                        .map(BackupSignatures::reference),
-                                expired.stream().map(Pruning.Backup::reference))
-                        .limit(DELETED_AT_ONCE)
-                        .toList());
+        return Stream.concat(
+                SiteBackups.expired(all, client.signatures()).stream().map(BackupSignatures::reference),
+                expired.stream().map(Pruning.Backup::reference));
     }
 
     /** Deletes these backups, and frees their space. A VM that loses its last backup is due again. */

@@ -15,6 +15,9 @@ enum BackupText {
     NO_ANSWER("no answer within {0} s", "{0} 秒内没有应答"),
     LIST_LONG("the list is longer than {0} MiB", "列表超过 {0} MiB"),
     LIST_MANY("the list has more than {0} entries", "列表超过 {0} 项"),
+    BACKUPS_MANY(
+            "it has {0} backups or more, which is too many for one list. List those of one virtual machine",
+            "其中至少有 {0} 个备份，无法一次列出。请按虚拟机查看"),
     RUN_ENDED("the run has ended", "本次运行已结束"),
 
     EXPORT_NOT_RUNNING(

@@ -82,7 +82,8 @@ public final class PlanWatch {
         }
         Repository repository = tasks.records().repository(plan.repository());
         try {
-            return PlanEntry.of(plan, tasks.history(repository, tasks.client().list(repository))).stream()
+            List<StoredBackup> latest = tasks.client().ask(repository, list -> list.ofPlans(List.of(plan)));
+            return PlanEntry.of(plan, tasks.history(repository, latest)).stream()
                     .filter(entry ->
                             entry.candidates().isEmpty() && !plan.lineages().containsKey(entry.name()))
                     .map(entry ->
@@ -135,7 +136,7 @@ public final class PlanWatch {
         long begun = now();
         try {
             Repository repository = tasks.records().repository(name);
-            List<StoredBackup> all = tasks.client().list(repository);
+            List<StoredBackup> all = tasks.client().ask(repository, list -> list.ofPlans(plans));
             BackupHistory history = tasks.history(repository, all);
             List<RecoveryPlan> theirs = site.plansOfOtherSite(repository, all);
             for (RecoveryPlan plan : plans) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -159,10 +160,9 @@ public record RepositoryChecks(BackupTasks tasks) {
                 .filter(other -> other.kind == JobKind.BACKUP && !other.over())
                 .mapToLong(other -> other.queuedMillis)
                 .reduce(now(), Math::min);
-        return tasks.client().list(job.repository, progress -> job.check()).stream()
-                .mapToLong(backup -> Math.min(until, backup.getTakenWallMillis() + 1))
-                .max()
-                .orElse(0);
+        LongAccumulator latest = new LongAccumulator(Math::max, 0);
+        tasks.client().list(job).forEach(backup -> latest.accumulate(Math.min(until, backup.getTakenWallMillis() + 1)));
+        return latest.get();
     }
 
     private void repair(BackupJob job, boolean allowed) throws IOException, InterruptedException {
@@ -217,8 +217,7 @@ public record RepositoryChecks(BackupTasks tasks) {
         if (of(repository).damage().snapshots().isEmpty()) {
             return;
         }
-        Set<String> spoilt = tasks.client().list(repository, progress -> job.check()).stream()
-                .filter(StoredBackup::getDamaged)
+        Set<String> spoilt = tasks.client().list(job).all(StoredBackup::getDamaged).stream()
                 .map(StoredBackup::getBackupId)
                 .collect(Collectors.toSet());
         ReadBack.Damage damage = of(repository).damage();

@@ -29,7 +29,6 @@ import io.holdfast.protocol.agent.StoredBackup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +38,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,27 +133,37 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
         return signatures;
     }
 
-    /**
-     * All backups, the newest first, verified or not.
-     *
-     * @throws ProblemException the repository can't be read
-     */
-    public List<StoredBackup> list(Repository repository) {
-        return asking(repository, () -> list(repository, patience()));
+    /** For a request that waits. Its failure is a {@link ProblemException}. */
+    <T> T ask(Repository repository, ListQuestion<T> question) {
+        return asking(repository, () -> question.ask(list(repository, patience())));
     }
 
-    List<StoredBackup> list(Repository repository, Watcher watcher) throws IOException, InterruptedException {
-        long epoch = epoch();
-        Output output = new Output(watcher);
-        List<StoredBackup> all = new ArrayList<>(onAnyHost(
-                        repository,
-                        BackupWork.newBuilder().setList(ListBackups.newBuilder().setStreamed(true)),
-                        output)
-                .getBackupsList());
-        all.addAll(output.messages(StoredBackup.parser()));
-        all.sort(Comparator.comparingLong(BackupRanks::of).reversed());
-        ranks.saw(repository.location(), epoch, all.stream().filter(signatures.verifier(repository)));
-        return all;
+    /** A question about the backups of a repository. */
+    interface ListQuestion<T> {
+        T ask(BackupList list) throws IOException, InterruptedException;
+    }
+
+    BackupList list(BackupJob job) {
+        return list(job.repository, _ -> job.check());
+    }
+
+    private BackupList list(Repository repository, Watcher watcher) {
+        Predicate<StoredBackup> verified = signatures.verifier(repository);
+        return new BackupList(verified, visitor -> {
+            long epoch = epoch();
+            AtomicLong highest = new AtomicLong();
+            BackupStream stream = new BackupStream(watcher, backup -> {
+                if (BackupRanks.of(backup) > highest.get() && verified.test(backup)) {
+                    highest.set(BackupRanks.of(backup));
+                }
+                visitor.visit(backup);
+            });
+            stream.end(onAnyHost(
+                    repository,
+                    BackupWork.newBuilder().setList(ListBackups.newBuilder().setStreamed(true)),
+                    stream));
+            ranks.saw(repository.location(), epoch, highest.get());
+        });
     }
 
     /** Dates a new backup, and ranks it above all in the repository. Each leader lists that once. */
@@ -160,7 +171,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
         String location = job.repository.location();
         if (!ranks.listed(location, epoch())) {
             try {
-                List<StoredBackup> _ = list(job.repository, progress -> job.check());
+                list(job).forEach(_ -> {});
             } catch (IOException unlisted) {
                 job.check();
                 LOG.warn(
@@ -227,8 +238,7 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     /** Collects a job's output in memory. */
     static final class Output implements Watcher {
         /** About 100,000 backups. A host must not be able to fill the manager's heap. */
-        private static final long MOST_BYTES =
-                Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
+        static final long MOST_BYTES = Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
 
         private final Watcher watcher;
         private ByteString bytes = ByteString.EMPTY;

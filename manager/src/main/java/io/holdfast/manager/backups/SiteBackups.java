@@ -45,7 +45,7 @@ public final class SiteBackups {
 
     private static final String MANAGER = "manager";
     /** Stands in the place of a VM's id. */
-    private static final String SITE = "site";
+    static final String SITE = "site";
 
     private static final int KEPT = 14;
     private static final int PIECE_BYTES = 128 << 10;
@@ -117,7 +117,7 @@ public final class SiteBackups {
 
     /** Stores what has changed since this site's last backup in the job's repository. */
     public void store(BackupJob job) throws IOException, InterruptedException {
-        List<StoredBackup> all = tasks.client().list(job.repository, progress -> job.check());
+        List<StoredBackup> all = tasks.client().list(job).all(SiteBackups::isOne);
         ByteString text = ByteString.copyFromUtf8(configuration().toPrettyString());
         store(
                 job,
@@ -216,8 +216,8 @@ public final class SiteBackups {
      * The whole and verified ones, the newest first. Throws {@link ProblemException} when the repository can't be read.
      */
     public List<StoredBackup> list(Repository repository) {
-        return tasks.client().list(repository).stream()
-                .filter(backup -> isOne(backup) && !backup.getDamaged())
+        return tasks.client().ask(repository, list -> list.all(SiteBackups::isOne)).stream()
+                .filter(backup -> !backup.getDamaged())
                 .filter(tasks.client().signatures().verifier(repository))
                 .distinct()
                 .toList();

@@ -252,7 +252,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
 
     private List<PlanEntry> entries(BackupJob job, RecoveryPlan plan) throws IOException, InterruptedException {
         return PlanEntry.of(
-                plan, tasks.history(job.repository, tasks.client().list(job.repository, progress -> job.check())));
+                plan, tasks.history(job.repository, tasks.client().list(job).ofPlans(List.of(plan))));
     }
 
     private static BackupHistory.Backup backup(PlanEntry entry) throws IOException {
