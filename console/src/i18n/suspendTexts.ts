@@ -13,6 +13,8 @@ export const suspendEn = {
     "The guest then boots as after a power cut. Unsaved data is lost, and file systems may need repair.",
   include: "Include memory",
   includeMeans: "A revert then gives the running guest of this instant. The guest is paused while its memory is saved.",
+  pause:
+    "With all memory in use on a typical NFS server, the guest is paused for about {{save}} minutes. Loading that memory later takes about {{load}} minutes.",
   includeOff: "Only a running VM has memory to save.",
   tag: "With memory",
   revertMeans: "The memory and the settings go back too, and the guest goes on from that instant.",
@@ -30,6 +32,7 @@ export const suspendZh: typeof suspendEn = {
   discardMemoryMeans: "客户机下次将像断电后一样启动。未保存的数据会丢失，文件系统可能需要修复。",
   include: "包含内存",
   includeMeans: "还原后客户机将从此刻继续运行。保存内存期间客户机会暂停。",
+  pause: "若内存已全部使用且存储为一般的 NFS 服务器，客户机将暂停约 {{save}} 分钟；之后载入该内存约需 {{load}} 分钟。",
   includeOff: "只有运行中的虚拟机才有可保存的内存。",
   tag: "含内存",
   revertMeans: "内存和配置也会一并还原，客户机将从那一刻继续运行。",

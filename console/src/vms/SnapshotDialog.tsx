@@ -4,6 +4,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
 import { DisplayNameField } from "./DisplayNameField";
+import { MemoryPause } from "./MemoryPause";
 import { againstSavedMemory } from "./restrictions";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
@@ -48,6 +49,9 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
         extra={words.t(noMemory ?? (runs ? "suspend.includeMeans" : "suspend.includeOff"))}
       >
         <Checkbox disabled={!runs || !!noMemory}>{words.t("suspend.include")}</Checkbox>
+      </Form.Item>
+      <Form.Item noStyle dependencies={["memory"]}>
+        {(form) => (form.getFieldValue("memory") ? <MemoryPause vms={props.things} /> : null)}
       </Form.Item>
     </VmDialog>
   );

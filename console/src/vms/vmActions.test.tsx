@@ -9,6 +9,7 @@ import { apiVm } from "../testing/samples";
 import "../actions/Question";
 import { ExportDialog } from "./ExportDialog";
 import { RestartDialog } from "./RestartDialog";
+import { SnapshotDialog } from "./SnapshotDialog";
 import { vmActions } from "./vmActions";
 
 const web1 = adaptVm(apiVm("web1", "host1"));
@@ -114,4 +115,22 @@ it("a VM with a passthrough device is offered a snapshot, but no suspend", async
   );
   const isDisabled = (key: string) => document.querySelector<HTMLButtonElement>(`[data-action="${key}"]`)?.disabled;
   expect(["snapshot", "suspend"].map(isDisabled)).toEqual([false, true]);
+});
+
+const large = { ...web1, memoryBytes: 64 * 2 ** 30 };
+
+it("a suspend of a large VM names the pause first", async () => {
+  signIn("operator");
+  await show(<ActionBar actions={asButtons} things={[large]} />);
+  fireEvent.click(screen.getByText("Suspend"));
+  expect((await screen.findByText(/paused for about 10 minutes/)).textContent).toContain("21 minutes");
+});
+
+it("a snapshot names the pause once it includes the memory", async () => {
+  signIn("operator");
+  await show(<SnapshotDialog things={[large]} onClose={() => {}} />);
+  const memory = await screen.findByRole("checkbox");
+  expect(screen.queryByText(/paused for about/)).toBeNull();
+  fireEvent.click(memory);
+  expect(await screen.findByText(/paused for about 10 minutes/)).toBeTruthy();
 });

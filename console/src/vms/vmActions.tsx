@@ -29,6 +29,7 @@ import { moveToFolder } from "../folders/moveToFolder";
 import { i18next } from "../i18n";
 import type { Vm } from "../model/types";
 import { bulkActions } from "./bulkActions";
+import { MemoryPause } from "./MemoryPause";
 import { warned } from "./reserveWarning";
 import { againstLiveMigration, againstSavedMemory } from "./restrictions";
 import { mayChange, mayPlace, mayUse } from "./rights";
@@ -181,7 +182,18 @@ export const vmActions: Action<Vm>[] = [
       const why = againstSavedMemory(vm);
       return why ? words.t(why) : needs(isRunning, "notRunning")(vm, words);
     },
-    ask: asks("suspend", "suspend"),
+    ask: (vms, words) => {
+      const { title, consequences } = asks("suspend", "suspend")(vms, words);
+      return {
+        title,
+        consequences: (
+          <>
+            {consequences}
+            <MemoryPause vms={vms} />
+          </>
+        ),
+      };
+    },
     run: async (vm) => unwrap("suspend", await client.POST("/vms/{vm}/actions/suspend", at(vm))),
   },
   {

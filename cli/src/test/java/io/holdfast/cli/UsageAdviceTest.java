@@ -37,7 +37,8 @@ class UsageAdviceTest {
         Map<String, String> environment = Map.of(
                 "HOLDFAST_SERVER", "http://127.0.0.1:" + dying.getAddress().getPort());
         try {
-            assertThat(Run.with(environment, "vm", "suspend", "web").err()).contains("may have been accepted");
+            assertThat(Run.with(environment, "vm", "discard-memory", "web").err())
+                    .contains("may have been accepted");
             assertThat(Run.with(environment, "vm", "list").err())
                     .contains("no manager")
                     .doesNotContain("accepted");

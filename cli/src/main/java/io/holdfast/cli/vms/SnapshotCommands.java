@@ -85,6 +85,7 @@ public final class SnapshotCommands implements Runnable {
         Session session = root.session();
         ObjectNode body = Json.object().put(Names.field(name), name);
         if (memory) {
+            MemoryPause.warn(session, vm);
             body.put("memory", true);
         }
         if (description != null) {

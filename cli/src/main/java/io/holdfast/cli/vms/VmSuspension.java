@@ -44,6 +44,7 @@ abstract class VmSuspension implements Callable<Integer> {
         @Override
         public Integer call() {
             Session session = root().session();
+            MemoryPause.warn(session, name);
             String begun = session.api().post(path() + "/actions/suspend", null);
             return TaskCommands.follow(
                     session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
