@@ -52,6 +52,12 @@ final class BmcSimulator {
         start(false);
     }
 
+    /** Starts it with Redfish and IPMI. */
+    void startBoth() {
+        LabHost.write(paths.bmc("host" + number).resolve("ipmi-too"), "");
+        start(true);
+    }
+
     void start(boolean redfish) {
         List<String> program = new ArrayList<>();
         if (redfish) {
@@ -83,6 +89,10 @@ final class BmcSimulator {
         } catch (IOException notYet) {
             return false;
         }
+    }
+
+    void clearTimer() {
+        clearTimer(paths.bmc("host" + number).resolve(IN_BAND));
     }
 
     /** Wipes the sign of life. The socket serves one client at a time, so no write of a keeper comes after this. */

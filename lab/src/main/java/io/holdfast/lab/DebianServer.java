@@ -144,6 +144,15 @@ final class DebianServer {
                 : lines;
     }
 
+    /** Until its next boot, its lease keeper reaches the BMC in band, and leaves a sign of life there. */
+    void connectBmc() {
+        String socket = "/run/bmc/" + BmcSimulator.IN_BAND;
+        type(
+                userMode
+                        ? "systemd-run ssh -N -p 2222 -R /dev/ipmi0:" + socket + " " + address()
+                        : "ln -s " + socket + " /dev/ipmi0");
+    }
+
     /** Does what its BMC asks for: on, off or reset. */
     String chassis(String operation) {
         if (!operation.equals("on")) {

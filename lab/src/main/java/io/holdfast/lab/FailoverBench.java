@@ -89,6 +89,7 @@ final class FailoverBench {
     }
 
     private static final class Figures {
+        private final List<Long> cutToCommand = new ArrayList<>();
         private final List<Long> cutToStart = new ArrayList<>();
         private final List<Long> cutToGuest = new ArrayList<>();
         private final List<Long> agentBack = new ArrayList<>();
@@ -131,6 +132,7 @@ final class FailoverBench {
                 cluster.mend();
                 NfsFailover.Result result = new NfsFailover(cluster.first()).run();
                 noted.trials++;
+                noted.cutToCommand.add(result.startCommandMillis());
                 noted.cutToStart.add(result.startMillis());
                 noted.cutToGuest.add(result.guestMillis());
                 noted.twoWriters = cluster.check().twoWriters().size();
@@ -344,6 +346,9 @@ final class FailoverBench {
         figures.forEach((one, noted) -> {
             Map<String, Object> json = new LinkedHashMap<>();
             json.put("trials", noted.trials);
+            if (!noted.cutToCommand.isEmpty()) {
+                json.put("cutToStartCommandMillis", noted.cutToCommand);
+            }
             json.put("cutToStartMillis", noted.cutToStart);
             json.put("cutToGuestMillis", noted.cutToGuest);
             if (one == Case.AGENT_KILLED) {

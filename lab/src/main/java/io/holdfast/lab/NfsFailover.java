@@ -7,7 +7,7 @@ record NfsFailover(PausedSmallCluster cluster) {
     private static final long LIMIT_MILLIS = 300_000;
 
     /** Times count from the fault. */
-    record Result(String host, long startMillis, long guestMillis, String proofs) {}
+    record Result(String host, long startCommandMillis, long startMillis, long guestMillis, String proofs) {}
 
     Result run() {
         SmallCluster small = cluster.small();
@@ -26,6 +26,7 @@ record NfsFailover(PausedSmallCluster cluster) {
                 100,
                 LIMIT_MILLIS,
                 () -> small.cluster().describe(SmallCluster.VM));
+        long command = lab.clock();
         int count = cluster.guest().count();
         Waiting.until(
                 () -> other.qemuCommandLines().stream()
@@ -44,6 +45,7 @@ record NfsFailover(PausedSmallCluster cluster) {
         lab.bmc(lost).getPower();
         return new Result(
                 host.name(),
+                TimeUnit.NANOSECONDS.toMillis(command - cut),
                 TimeUnit.NANOSECONDS.toMillis(start - cut),
                 TimeUnit.NANOSECONDS.toMillis(guest - cut),
                 Trial.nameOf(proof));

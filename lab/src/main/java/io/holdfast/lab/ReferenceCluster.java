@@ -121,7 +121,7 @@ final class ReferenceCluster {
         Parallel.run(servers.stream()
                 .<Runnable>map(server -> () -> {
                     server.showConsoles();
-                    server.bmc().start(true);
+                    server.bmc().startBoth();
                     server.powerOn();
                     server.awaitBoot();
                 })

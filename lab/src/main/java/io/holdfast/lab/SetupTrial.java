@@ -17,18 +17,26 @@ final class SetupTrial {
     /** A reset or a restart that a silence has caused may come this long after its end. */
     private static final long AFTERMATH_MILLIS = 20_000;
 
+    private static final int PAUSES = 20;
+    private static final long PAUSE_MILLIS = 3_000;
+    private static final long BETWEEN_PAUSES_MILLIS = 12_000;
+
     enum Case {
         OFF,
         POWER_LOSS,
         HANG,
-        SILENT_12S;
+        SILENT_12S,
+        HANG_SIGN,
+        PAUSES_3S;
+
+        static final List<Case> USUAL = List.of(OFF, POWER_LOSS, HANG, SILENT_12S);
 
         static Case named(String word) {
             return Arrays.stream(values())
                     .filter(one -> one.word().equals(word))
                     .findFirst()
-                    .orElseThrow(() -> new LabException(
-                            "there is no case '" + word + "'; choose off, power-loss, hang or silent-12s"));
+                    .orElseThrow(() -> new LabException("there is no case '" + word
+                            + "'; choose off, power-loss, hang, silent-12s, hang-sign or pauses-3s"));
         }
 
         String word() {
@@ -37,7 +45,7 @@ final class SetupTrial {
 
         /** Whether the fault itself ends the server and its guest. */
         boolean fatal() {
-            return this != SILENT_12S;
+            return this != SILENT_12S && this != PAUSES_3S;
         }
     }
 
@@ -55,11 +63,21 @@ final class SetupTrial {
     }
 
     /** Returns when the first server leads again, and each server has its guest. */
-    void prepare() {
+    void prepare(Case fault) {
+        if (fault == Case.HANG_SIGN) {
+            victim.connectBmc();
+        }
         cluster.makeFirstLead();
         long leading = SetupGuests.now();
         cluster.awaitWell();
         guests.bringHome();
+        cluster.await(
+                () -> cluster.client()
+                                .get("/hosts/" + victim.name())
+                                .at("/power/signOfLife")
+                                .asBoolean()
+                        == (fault == Case.HANG_SIGN),
+                "the manager is wrong about the sign of life of " + victim.name());
         // A new leader, and a host that has just returned, lengthen the wait for the next silent host by this time.
         long wait = cluster.client()
                 .get("/clusters/default")
@@ -89,6 +107,9 @@ final class SetupTrial {
         figures.otherGuestsPauseMillis.add(
                 others().map(home -> guests.timeline(home).longestGapAfter(began) - SetupGuests.SLEEP_MILLIS)
                         .reduce(0L, Math::max));
+        if (fault == Case.HANG_SIGN) {
+            victim.bmc().clearTimer();
+        }
         // An old writer may come back with its server, so the counts wait for that.
         cluster.servers().forEach(DebianServer::restorePower);
         cluster.awaitWell();
@@ -112,12 +133,32 @@ final class SetupTrial {
         switch (fault) {
             case OFF -> victim.powerCut();
             case POWER_LOSS -> victim.powerLoss();
-            case HANG -> victim.hang();
+            case HANG, HANG_SIGN -> victim.hang();
+            case PAUSES_3S -> pauseAgainAndAgain();
             case SILENT_12S -> {
                 victim.silence(SILENCE_MILLIS, cluster.setup().leaseNetworks());
                 Waiting.pause(AFTERMATH_MILLIS);
             }
         }
+    }
+
+    /** An OSD stops itself when it has been marked down six times in ten minutes. */
+    private void pauseAgainAndAgain() {
+        List<String> before = osds();
+        for (int pause = 0; pause < PAUSES; pause++) {
+            victim.silence(PAUSE_MILLIS, cluster.setup().leaseNetworks());
+            Waiting.pause(BETWEEN_PAUSES_MILLIS);
+        }
+        Waiting.pause(AFTERMATH_MILLIS);
+        SanTrials.require(osds().equals(before), "an OSD has stopped; their processes were " + before);
+    }
+
+    private List<String> osds() {
+        return cluster.setup() == Setup.CEPH
+                ? cluster.servers().stream()
+                        .map(server -> server.type("pidof ceph-osd").strip())
+                        .toList()
+                : List.of();
     }
 
     private void count(DebianServer home, long began, SetupFigures figures) {

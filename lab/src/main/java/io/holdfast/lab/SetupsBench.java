@@ -32,9 +32,9 @@ final class SetupsBench implements Callable<Integer> {
             names = "--cases",
             split = ",",
             paramLabel = "NAME",
-            description = "off, power-loss, hang or silent-12s (default: all)")
+            description = "off, power-loss, hang, silent-12s, hang-sign or pauses-3s (default: the first four)")
     List<String> cases =
-            Arrays.stream(SetupTrial.Case.values()).map(SetupTrial.Case::word).toList();
+            SetupTrial.Case.USUAL.stream().map(SetupTrial.Case::word).toList();
 
     @Option(names = "--trials", defaultValue = "3", description = "trials of each case (default 3)")
     int trials;
@@ -52,7 +52,7 @@ final class SetupsBench implements Callable<Integer> {
         List<SetupTrial.Case> faults =
                 cases.stream().map(SetupTrial.Case::named).distinct().toList();
         if (chosen.isEmpty() || faults.isEmpty()) {
-            throw new LabException("--setups and --cases each need a name; leave the option out to get all");
+            throw new LabException("--setups and --cases each need a name; or leave the option out");
         }
         if (trials < 1 || trials > MOST_TRIALS) {
             throw new LabException("--trials " + trials + ": choose 1 to " + MOST_TRIALS);
@@ -97,9 +97,13 @@ final class SetupsBench implements Callable<Integer> {
             try (Progress progress = new Progress(terminal)) {
                 for (int number = 1; number <= trials; number++) {
                     for (SetupTrial.Case fault : faults) {
+                        if (fault == SetupTrial.Case.PAUSES_3S && number < trials) {
+                            // It is twenty trials by itself.
+                            continue;
+                        }
                         SetupFigures own = figures.computeIfAbsent(fault.word(), _ -> new SetupFigures());
                         Cluster.step(progress, fault.word() + " " + number + "/" + trials, _ -> {
-                            trial.prepare();
+                            trial.prepare(fault);
                             trial.play(fault, seed.delayMillis(fault.word(), MOST_DELAY_MILLIS), own);
                             return own.summary();
                         });

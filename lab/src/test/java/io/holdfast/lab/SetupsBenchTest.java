@@ -20,7 +20,7 @@ final class SetupsBenchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --setups=nfs,iscsi | choose nfs, ceph or san
-            --cases=silent     | choose off, power-loss, hang or silent-12s
+            --cases=silent     | choose off, power-loss, hang, silent-12s, hang-sign or pauses-3s
             --cases=,          | each need a name
             --trials=0         | choose 1 to 10
             """)

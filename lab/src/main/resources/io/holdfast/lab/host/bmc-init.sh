@@ -12,7 +12,11 @@ while ! ip link show m0 >/dev/null 2>&1; do sleep 0.01; done
 ip addr add 10.77.1.$((110 + n))/24 dev m0
 ip link set m0 up
 shift
-[ $# -eq 0 ] || exec "$@" 10.77.1.$((110 + n)) "$B" "$n" /run/lab/bin/chassis.sh
+if [ $# -gt 0 ]; then
+  set -- "$@" 10.77.1.$((110 + n)) "$B" "$n" /run/lab/bin/chassis.sh
+  [ -e "$B/ipmi-too" ] || exec "$@"
+  "$@" &
+fi
 cat >"$B/lan.conf" <<X
 name "host$n"
 set_working_mc 0x20

@@ -26,6 +26,8 @@ mknod -m 666 dev/net/tun c 10 200
 [ ! -e /dev/kvm ] || mknod -m 666 dev/kvm c 10 232
 : >dev/watchdog
 mount --bind "/run/lab/hosts/host$n/watchdog" dev/watchdog
+# See DebianServer.connectBmc.
+[ ! -e "/run/lab/bmc/host$n/ipmi-too" ] || mount --mkdir --bind "/run/lab/bmc/host$n" run/bmc
 # Empty disks, where the lab has some for this server.
 for name in sdb sdc; do
   disk=$(cat "$here.$name.device" 2>/dev/null) || continue
