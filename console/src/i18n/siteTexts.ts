@@ -108,7 +108,7 @@ export const sitesEn = {
   proven: {
     "given-away": "Hand-over",
     witness: "Witness",
-    person: "The word of a person",
+    person: "Confirmed manually",
   },
   startedAfter: "Started after",
   answeredAfter: "Answered after",
@@ -130,7 +130,7 @@ export const sitesEn = {
   failover: "Failover",
   noProof: "There is no proof that {{site}} has stopped.",
   noProofMeans:
-    "This site cannot tell a fire from a cut cable. If the VMs still run there, both sites will take orders, and their data will differ.",
+    "This site cannot tell a lost site from a broken link. If the VMs still run there, the result is split brain: both sites accept writes, and their data will differ.",
   withProof: "The witness must prove that {{site}} has stopped.",
   withProofMeans:
     "The VMs start here only after the site lease has expired, which takes about 35 s. If a host there still renews it, the failover fails and starts nothing.",

@@ -32,6 +32,7 @@ async function keys({ person, manager }) {
   await person.action("setServer");
   await person.fill({
     "keys.addresses": server.address,
+    "keys.serverName": server.address.split(":")[0],
     "keys.caCertificate": server.pem("ca.crt"),
     "keys.clientCertificate": server.pem("client.crt"),
     "keys.clientKey": server.pem("client.key"),

@@ -142,7 +142,7 @@ class ReplicaDrillTest {
 
     @Test
     void anEarlierInstantTakesAKeptPointOrFails() {
-        assertThat(ends(begin("{'before': '2001-01-01T00:00:00Z'}"), "failed")).contains("no such point");
+        assertThat(ends(begin("{'before': '2001-01-01T00:00:00Z'}"), "failed")).contains("no recovery point");
         hosts.keepPoints();
         b.agents.advance(Duration.ofSeconds(3));
         b.until(

@@ -76,7 +76,7 @@ class ReplicationCommandsTest {
         server.text("POST /recovery-plans/shop/actions/failover", 202, TASK);
 
         assertThat(Run.of(server, "recovery-plan failover shop --confirm shop").words())
-                .contains("– failover done ≥ 4.2 s 9.0 s the word of a person –", "db – – 3.0 s –")
+                .contains("– failover done ≥ 4.2 s 9.0 s confirmed manually –", "db – – 3.0 s –")
                 .noneMatch(line -> line.contains("drill"));
     }
 

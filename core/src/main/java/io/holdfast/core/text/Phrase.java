@@ -233,7 +233,7 @@ public enum Phrase implements Wording {
     PLAN_VM_MAY_RUN("{0} is not proven to be off", "尚未证明 {0} 已关机"),
     PLAN_VM_UNSENT("the peer site lacks the last writes of {0}", "对端站点缺少 {0} 最后写入的数据"),
     REPLICA_NO_HOST("no host that knows replication is ready on its datastores", "其数据存储上没有支持复制且已就绪的主机"),
-    REPLICA_NO_POINT("it has no such whole point", "它没有所需的完整恢复点"),
+    REPLICA_NO_POINT("it has no consistent recovery point for that time", "它没有所需的完整恢复点"),
     OUTDATED_HOME("it was replicated, and the peer site may run it now", "它曾被复制，现在可能正在对端站点运行"),
     OUTDATED_NAME("the running {0} has taken its name", "正在运行的 {0} 已使用其名称"),
     OUTDATED_DEVICE("{0} belongs to the running {1} now", "{0} 现在属于正在运行的 {1}"),

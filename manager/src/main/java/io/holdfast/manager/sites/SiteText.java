@@ -20,16 +20,18 @@ enum SiteText {
             "The peer site {0} runs {1}, and no longer shows its TLS key. Upgrade it, or pair the sites anew: holdfast peer-site set {0} --new-code",
             "对端站点 {0} 运行的是 {1}，且不再出示其 TLS 密钥。请升级该站点，或重新配对：holdfast peer-site set {0} --new-code"),
     UNHEARD(
-            "The peer site {0} has not been heard lately. Check the link, and try again.",
+            "The peer site {0} has not responded recently. Check the link, and try again.",
             "最近没有收到对端站点 {0} 的消息。请检查链路后重试。"),
     NOT_PAIRED(
             "The peer site {0} does not know this one. Add this site there, with the same code.",
             "对端站点 {0} 不认识本站点。请在对端使用同一配对码添加本站点。"),
-    ITSELF("The address of {0} leads to this very site. Correct it.", "{0} 的地址指向本站点自身。请更正。"),
+    ITSELF(
+            "The address of {0} points to this site itself. Enter the address of the other site.",
+            "{0} 的地址指向本站点自身。请更正。"),
     CODE_OLD("The code for {0} has expired. Add the peer site again.", "{0} 的配对码已过期。请重新添加对端站点。"),
     CODE_TAKEN("The peer site {0} has this code already. Type it at the other site.", "对端站点 {0} 已使用此配对码。请在另一个站点输入它。"),
     TOO_NEW(
-            "The peer site {0} runs {1}, which this version can't follow. Upgrade this site.",
+            "The peer site {0} runs {1}, which is too new for this version. Upgrade this site.",
             "对端站点 {0} 运行的是 {1}，本版本无法与其配合。请升级本站点。"),
     PEER_IN_USE("The recovery plan {1} replicates with {0}. Remove that plan first.", "恢复计划 {1} 正在与 {0} 复制。请先移除该计划。"),
     PEER_SAYS("At {0}: {1}", "在 {0}：{1}"),
@@ -83,11 +85,11 @@ enum SiteText {
     UNSENT_UNSAFE(
             "Its unsent writes can't be kept as a snapshot, so its disks stay as they are: {0}",
             "无法将其未发送的写入保存为快照，因此其磁盘保持不变：{0}"),
-    NO_ROOM("The standby site has too little for a failover: {0}", "备站点的资源不足以进行故障切换：{0}"),
+    NO_ROOM("The standby site does not have enough capacity for a failover: {0}", "备站点的资源不足以进行故障切换：{0}"),
     THIN_RESERVE(
             "The standby site can run the VMs, but would then lack its reserve: {0}", "备站点可以运行这些虚拟机，但此后将没有足够的预留容量：{0}"),
     NO_POINT(
-            "{0} has no such point at the standby site. Wait for its first copy, or choose a later instant.",
+            "{0} has no recovery point for that time at the standby site. Wait for its first copy, or choose a later time.",
             "{0} 在备站点没有这样的恢复点。请等待首次复制完成，或选择更晚的时刻。"),
     OTHER_POINTS(
             "It has no such point, and stays down. To start it from its oldest one, repeat the failover with --before {0}",
@@ -95,8 +97,8 @@ enum SiteText {
     POINTS_UNKNOWN(
             "No point of it is known, so it stays down. To try its newest data, repeat the failover with --before {0}",
             "它没有已知的恢复点，因此不会启动。要尝试其最新数据，请重新执行故障切换并加上 --before {0}"),
-    BEHIND("The newest point of {0} is older than {1} s.", "{0} 的最新恢复点已超过 {1} 秒。"),
-    FIRST_COPY("{0} has no whole copy at the standby site yet.", "{0} 在备站点尚无完整副本。"),
+    BEHIND("The newest recovery point of {0} is older than {1} s.", "{0} 的最新恢复点已超过 {1} 秒。"),
+    FIRST_COPY("The first copy of {0} to the standby site is not complete yet.", "{0} 在备站点尚无完整副本。"),
     STILL_RUNS(
             "{0} still runs at {1}. Use a switch-over, or stop the VMs there first.",
             "{0} 仍在 {1} 运行。请使用计划切换，或先在那里停止虚拟机。"),
@@ -107,29 +109,32 @@ enum SiteText {
     WITNESS_FAILS(
             "The site witness at {0} can't be used: {1}. Check its address, its code and the link.",
             "无法使用位于 {0} 的站点见证：{1}。请检查其地址、见证码和链路。"),
-    WITNESS_UNHEARD("The site witness has not been heard lately.", "最近没有收到站点见证的消息。"),
+    WITNESS_UNHEARD("The site witness has not responded recently.", "最近没有收到站点见证的消息。"),
     OTHER_WITNESS(
             "{0} has another site witness, or none. Give both sites the same code.",
             "{0} 使用另一个站点见证，或尚未设置。请在两个站点使用同一见证码。"),
     WITNESS_IN_USE(
-            "The plan {0} counts on the present site witness. Switch its witness off first.",
+            "The plan {0} uses the current site witness. First switch the witness off in that plan.",
             "计划 {0} 依赖当前的站点见证。请先在该计划中关闭站点见证。"),
     HOST_WITHOUT_LEASE(
-            "Host {0} does not tell of its site lease. If that lasts, upgrade its agent.",
+            "Host {0} does not report its site lease. If this persists, upgrade its agent.",
             "主机 {0} 未报告其站点租约。如果情况持续，请升级其代理。"),
-    NO_WITNESS_LEG("Host {0} gets no grant from the site witness: {1}", "主机 {0} 未获得站点见证的授予：{1}"),
+    NO_WITNESS_LEG("Host {0} can't renew its site lease with the site witness: {1}", "主机 {0} 未获得站点见证的授予：{1}"),
     NO_STANDBY_LEG(
-            "Host {0} gets no grant from the console address of the standby site: {1}", "主机 {0} 未能从备站点的控制台地址获得授予：{1}"),
+            "Host {0} can't renew its site lease at the console address of the standby site: {1}",
+            "主机 {0} 未能从备站点的控制台地址获得授予：{1}"),
     UNGUARDED(
             "Not all VMs are under the site lease yet, so a failover has no proof. Look at the hosts of the primary site.",
             "尚有虚拟机不受站点租约约束，故障切换无法获得证明。请检查主站点的主机。"),
     STILL_GUARDED(
             "The site lease stays in force until {0} has heard that it is switched off.", "在 {0} 得知站点租约已关闭之前，该租约仍然有效。"),
     STILL_RENEWS(
-            "Hosts of {0} still reach the site witness, so their guests may run. Mend the link, or switch those hosts off.",
+            "Hosts of {0} still reach the site witness, so their guests may be running. Repair the link, or switch those hosts off.",
             "{0} 的主机仍能连接站点见证，其客户机可能仍在运行。请修复链路，或关闭这些主机。"),
-    OVERTAKEN("A failover has come in between. Look where the VMs run.", "期间发生了故障切换。请查看虚拟机现在的运行位置。"),
-    ORDER_OLD("The order has waited too long. Give it again, if it still holds.", "该指令等待过久。如仍需执行，请重新下达。"),
+    OVERTAKEN(
+            "A failover has interrupted this operation. Check at which site the VMs now run.",
+            "期间发生了故障切换。请查看虚拟机现在的运行位置。"),
+    ORDER_OLD("The request expired before it could start. Repeat it if you still want it.", "该指令等待过久。如仍需执行，请重新下达。"),
     NOT_DOWN(
             "{0} has not shut down in time, so the VMs stay at this site. Stop it yourself, or raise its shutdown grace.",
             "{0} 未能及时关机，虚拟机留在本站点。请手动停止它，或延长其关机宽限时间。"),
@@ -137,7 +142,8 @@ enum SiteText {
     SILENT(
             "It runs, but neither a service nor its guest agent has answered within {0} s.",
             "已运行，但服务和客户机代理在 {0} 秒内均无应答。"),
-    NOT_ISOLATED("Other VMs use network {0}. Give the drill a network of its own.", "网络 {0} 被其他虚拟机使用。请为演练指定专用网络。"),
+    NOT_ISOLATED(
+            "Other VMs use network {0}. Give the test failover a network of its own.", "网络 {0} 被其他虚拟机使用。请为演练指定专用网络。"),
     NO_NETWORK(
             "This site has no network {0}. Add it, or name another one in the plan.",
             "本站点没有网络 {0}。请添加该网络，或在计划中指定其他网络。"),
@@ -183,7 +189,8 @@ enum SiteText {
     POINT_NAMED("That point of {0} is kept as {1} already. Use that name.", "{0} 的该恢复点已保存为 {1}。请使用该名称。"),
     MANY_NAMED("{0} has {1} named points. Delete one first.", "{0} 已有 {1} 个命名恢复点。请先删除一个。"),
     POINT_IN_USE(
-            "That point of {0} is its newest, or a drill uses it. Delete it later.", "{0} 的该恢复点是最新恢复点，或正被演练使用。请稍后再删除。"),
+            "That recovery point of {0} is its newest, or a test failover uses it. Delete it later.",
+            "{0} 的该恢复点是最新恢复点，或正被演练使用。请稍后再删除。"),
     POINTS_BUSY("Another point of {0} is being changed. Try again.", "{0} 的另一个恢复点正在更改。请重试。"),
     POINT_UNCONFIRMED(
             "The host of {0} has not confirmed that. See holdfast replica list --points, and the problems of the plan.",
@@ -196,7 +203,7 @@ enum SiteText {
     FROM_DISKS("It has its disks as they were.", "其磁盘保持原状。"),
     STARTING_VM("Starting {0}", "正在启动 {0}"),
     NOT_RECOVERED(
-            "{0} stays a replica: {1}. Mend that, choose another point, or name no time.",
+            "{0} stays a replica: {1}. Correct that, choose another recovery point, or leave the time out.",
             "{0} 仍是容灾副本：{1}。请排除故障、选择其他恢复点，或不指定时刻。"),
     NO_LEASE(
             "No site lease is named {0}. Name a plan of this primary site, or the id that the alarm shows.",
@@ -221,7 +228,7 @@ enum SiteText {
     MORE("{0} more", "另有 {0} 项"),
     AWAITS_PEER("Waiting for the peer site {0}", "正在等待对端站点 {0}"),
     AWAITS_WORD(
-            "Waiting for the word that {0} has not taken over. If that site is lost, confirm the home",
+            "Waiting for {0} to confirm that it has not taken over. If that site is lost, confirm it manually with holdfast recovery-plan confirm-home",
             "正在等待 {0} 确认其未接管。如果该站点已丢失，请确认归属"),
     AWAITS_HOSTS("Waiting until a host of this site reports", "正在等待本站点的主机上报"),
     AWAITS_COPY("Waiting until the replica of {0} has caught up", "正在等待 {0} 的容灾副本追平"),
