@@ -11,5 +11,6 @@ export function MemoryPause({ vms }: { vms: readonly Vm[] }) {
   const gibibytes = Math.floor(Math.max(0, ...vms.map((vm) => vm.memoryBytes)) / 2 ** 30);
   const save = Math.ceil((gibibytes * saveSecondsPerGibibyte) / 60);
   const load = Math.ceil((gibibytes * loadSecondsPerGibibyte) / 60);
-  return save > 1 ? <Alert type="warning" showIcon title={words.t("suspend.pause", { save, load })} /> : null;
+  if (save <= 1) return null;
+  return <Alert type="warning" showIcon style={{ marginTop: 12 }} title={words.t("suspend.pause", { save, load })} />;
 }
