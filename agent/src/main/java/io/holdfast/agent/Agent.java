@@ -485,7 +485,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case CHANGE_DISC -> new Work(vmWorkers, vms::changeDisc);
             case REPLICATE -> new Work(orderWorker, replication::replicate);
             case RECEIVE_REPLICA -> new Work(graceWorkers, replication::receive);
-            case WORK_ON_DISKS -> new Work(diskWorkers, vms::workOnDisks);
+            case WORK_ON_DISKS -> new Work(diskWorkers, replication::workOnDisks);
             case SNAPSHOT_RUN, GROW_DISK -> new Work(diskWorkers, snapshots::carryOut);
             case TUNE_VM -> new Work(diskWorkers, tuning::carryOut);
             case PROBE_GUEST -> new Work(guestWorkers, probes::carryOut);

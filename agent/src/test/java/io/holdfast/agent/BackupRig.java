@@ -253,7 +253,7 @@ abstract class BackupRig {
 
     /** Has the agent make an empty volume. */
     Disk encrypted(String id, String stem, DiskFormat format, long sizeBytes) {
-        manager.sendKey(KeyIds.of(KEY), "a".repeat(32).getBytes(StandardCharsets.US_ASCII));
+        sendKey();
         String file = stem + KEY + (format == DiskFormat.DISK_RAW ? "raw" : "qcow2");
         CreateVolume.Builder volume = CreateVolume.newBuilder()
                 .setDatastore(datastore())
@@ -450,5 +450,10 @@ abstract class BackupRig {
         CommandResult result = end(job);
         assertThat(result.getMessage()).isEmpty();
         return result.getBackupProgress();
+    }
+
+    /** An agent forgets it with its process. */
+    void sendKey() {
+        manager.sendKey(KeyIds.of(KEY), "a".repeat(32).getBytes(StandardCharsets.US_ASCII));
     }
 }

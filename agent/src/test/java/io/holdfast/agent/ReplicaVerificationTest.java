@@ -94,7 +94,7 @@ class ReplicaVerificationTest extends ReplicationRig {
         // As on a SAN: the time of the last write tells nothing.
         String receiver = order.getSendingsBuilder(0).getReceiver();
         behindTheReceiver("touch -r disk1 new-time; qemu-io -f raw -c 'write -q 0 8M' disk1; touch -r new-time disk1");
-        order.getLinksBuilder(0).setBytesPerSecond(MIB / 64);
+        order.getLinksBuilder(0).setBytesPerSecond(SLOW_LINK / 2);
         begin(0);
         verification(VerifyStatus::getMending);
         await().atMost(SOON).until(() -> status().getReceivers(0).getKeptCount() > 0);

@@ -28,6 +28,9 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class ReplicationRig extends BackupRig {
     static final String REPLICA = "6f9619ff-8b86-4d01-b42d-00c04fc964cc";
 
+    /** Bytes a second. The patterns of these tests compress to almost nothing. */
+    static final int SLOW_LINK = 32;
+
     final Replicate.Builder order = Replicate.newBuilder();
     long replicaRun;
     String replicaSuffix = "";
@@ -91,7 +94,8 @@ abstract class ReplicationRig extends BackupRig {
                 .orElseThrow();
     }
 
-    void receive(ReplicaWork.Builder work) {
+    /** Its next run. */
+    StartVm.Builder replica() {
         StartVm.Builder vm = StartVm.newBuilder()
                 .setVmId(REPLICA)
                 .setVmName("replica")
@@ -106,6 +110,11 @@ abstract class ReplicationRig extends BackupRig {
             vm.addDisks(disk(id, id.equals("firmware") ? DiskFormat.DISK_FIRMWARE : DiskFormat.DISK_QCOW2).toBuilder()
                     .setVolume("new-" + id + replicaSuffix));
         }
+        return vm;
+    }
+
+    void receive(ReplicaWork.Builder work) {
+        StartVm.Builder vm = replica();
         assertThat(manager.ask(
                                 Command.newBuilder()
                                         .setReceiveReplica(ReceiveReplica.newBuilder()

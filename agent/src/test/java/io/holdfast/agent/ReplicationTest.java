@@ -144,7 +144,7 @@ class ReplicationTest extends ReplicationRig {
         equal();
 
         // More than the journal takes, on a slow link, and a backup that needs QEMU's only NBD server.
-        order.getLinksBuilder(0).setBytesPerSecond(MIB / 4);
+        order.getLinksBuilder(0).setBytesPerSecond(2 * SLOW_LINK);
         status();
         write(0, "-P 4 1G 20M");
         write(0, "-z 9G 64M");
@@ -267,7 +267,7 @@ class ReplicationTest extends ReplicationRig {
         shell("cp " + disks.getFirst().getVolume() + " new-old");
 
         // On this link the spools stay open.
-        order.getLinksBuilder(0).setBytesPerSecond(MIB / 32);
+        order.getLinksBuilder(0).setBytesPerSecond(SLOW_LINK);
         status();
         write(0, "-P 77 9G 8M");
         String spools = "$(find /proc/" + agent.agent().pid() + "/fd -lname '*cut-spool0 (deleted)' 2>/dev/null)";

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Serves a disk to one client over NBD, read only, with simple replies (NBD's protocol description). */
-final class NbdSource {
+public final class NbdSource {
     private static final int EXPORT_NAME = 1;
     private static final int INFO = 6;
     private static final int GO = 7;
@@ -32,7 +32,7 @@ final class NbdSource {
     private static final int INVALID = 22;
 
     /** Is called by several threads at once. */
-    interface Disk {
+    public interface Disk {
         List<ByteBuffer> read(long offset, int bytes) throws IOException, InterruptedException;
     }
 
@@ -40,9 +40,16 @@ final class NbdSource {
     private final DataInputStream in;
     private final DataOutputStream out;
     private final long sizeBytes;
+    private final int mostBytes;
     private final Disk disk;
 
     NbdSource(SocketChannel client, long sizeBytes, Disk disk) {
+        this(client, sizeBytes, MOST_BYTES, disk);
+    }
+
+    /** @param mostBytes of one request */
+    public NbdSource(SocketChannel client, long sizeBytes, int mostBytes, Disk disk) {
+        this.mostBytes = mostBytes;
         this.client = client;
         this.sizeBytes = sizeBytes;
         this.disk = disk;
@@ -51,7 +58,7 @@ final class NbdSource {
     }
 
     /** Returns when the client has gone, or has asked for anything but a read. */
-    void serve(Executor readers) {
+    public void serve(Executor readers) {
         try (client) {
             negotiate();
             while (in.readInt() == REQUEST_MARK) {
@@ -93,7 +100,7 @@ final class NbdSource {
                 out.writeShort(OF_BLOCK_SIZES);
                 out.writeInt(1);
                 out.writeInt(PREFERRED_BYTES);
-                out.writeInt(MOST_BYTES);
+                out.writeInt(mostBytes);
             }
             reply(option, option == GO || option == INFO ? ACKNOWLEDGED : UNSUPPORTED, 0);
             out.flush();
@@ -108,7 +115,7 @@ final class NbdSource {
     }
 
     private void read(long handle, long offset, int bytes) {
-        if (offset < 0 || bytes < 0 || bytes > MOST_BYTES || offset > sizeBytes - bytes) {
+        if (offset < 0 || bytes < 0 || bytes > mostBytes || offset > sizeBytes - bytes) {
             answer(handle, INVALID, List.of());
             return;
         }

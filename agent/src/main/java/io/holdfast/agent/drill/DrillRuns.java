@@ -1,8 +1,10 @@
 package io.holdfast.agent.drill;
 
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.drivers.DrillDisks;
+import io.holdfast.agent.vm.FirmwareStart;
 import io.holdfast.agent.vm.FirmwareVolume;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
@@ -58,6 +60,7 @@ public final class DrillRuns implements Runnable {
         if (!start.getDisksList().stream().allMatch(disk -> DrillDisks.is(disk) || disk.getReadOnly())) {
             return vms.start(asked, "a drill copy must write to no volume of a datastore");
         }
+        takeOutJournal(start);
         DrillRun drill = new DrillRun(parts, start.getVmId(), start.getRun());
         for (int at = 0; at < start.getDisksCount(); at++) {
             if (DrillDisks.is(start.getDisks(at))) {
@@ -74,13 +77,24 @@ public final class DrillRuns implements Runnable {
         return vms.startPaused(
                 command,
                 xml -> {
-                    layOut(drill, disks);
+                    layOut(drill, command.getStartVm(), disks);
                     return xml;
                 },
                 local -> goOn(command.getOperationId(), drill, disks, local));
     }
 
-    private void layOut(DrillRun drill, List<Disk> disks) {
+    /** The journal comes as a disk if its history leads to the point. It is none of the guest's. */
+    private static void takeOutJournal(StartVm.Builder start) {
+        int at = start.getDisksList().stream().map(Disk::getDiskId).toList().indexOf(ReplicaDisks.JOURNAL);
+        if (at >= 0) {
+            Disk journal = start.getDisks(at);
+            start.removeDisks(at).getDisksBuilderList().stream()
+                    .filter(Disk.Builder::hasSnapshot)
+                    .forEach(disk -> disk.getSnapshotBuilder().setJournal(journal));
+        }
+    }
+
+    private void layOut(DrillRun drill, StartVm start, List<Disk> disks) {
         known.add(drill);
         try {
             Files.createDirectories(DrillDisks.SCRATCH);
@@ -88,6 +102,11 @@ public final class DrillRuns implements Runnable {
                 throw new IllegalArgumentException(FULL);
             }
             drill.layOut(disks);
+            if (start.getHardware().getUefi()
+                    && FirmwareVolume.among(start.getDisksList()).orElse(null) instanceof Disk firmware
+                    && firmware.getSnapshot().hasJournal()) {
+                FirmwareStart.prepareDrill(start, parts, new EarlierDisk(parts, firmware).firmware());
+            }
         } catch (IOException e) {
             throw new IllegalArgumentException("its overlays can't be made: " + e.getMessage(), e);
         } catch (InterruptedException e) {

@@ -1,5 +1,7 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;

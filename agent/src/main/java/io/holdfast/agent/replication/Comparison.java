@@ -2,6 +2,8 @@ package io.holdfast.agent.replication;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
 import io.holdfast.agent.system.GnuTls;
 import io.holdfast.protocol.replica.BlockHashes;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.holdfast.agent.replication;
 
 import com.google.gson.JsonObject;
 import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.replication.blocks.Batch;
 import io.holdfast.agent.vm.DiskTurns;
 import java.io.File;
 import java.io.IOException;

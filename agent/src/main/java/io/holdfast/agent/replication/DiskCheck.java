@@ -1,6 +1,9 @@
 package io.holdfast.agent.replication;
 
 import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
+import io.holdfast.agent.replication.blocks.Extents;
 import io.holdfast.protocol.replica.BlockHashes;
 import io.holdfast.protocol.replica.DiskState;
 import java.io.IOException;

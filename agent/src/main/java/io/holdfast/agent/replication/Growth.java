@@ -1,5 +1,7 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -4,6 +4,11 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
+import io.holdfast.agent.replication.blocks.NbdClient;
+import io.holdfast.agent.replication.blocks.NoRoom;
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
 import io.holdfast.agent.storage.Abilities;
 import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.StorageDriver;
@@ -219,13 +224,16 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
     }
 
     @Override
+    public boolean keepsSnapshots() {
+        return disks.values().stream().noneMatch(disk -> !disk.getReadOnly() && rawFile(disk));
+    }
+
+    @Override
     public void takeSnapshot(String disk, String tag) throws IOException {
         if (rawFile(disk(disk))) {
             throw new IOException("disk " + disk + " is a raw file, which keeps no snapshot; make the replica anew");
         }
-        if (driver(disk(disk)).abilities().allocation() == Abilities.Allocation.AT_CREATION) {
-            keepThick(disk);
-        }
+        reserveSnapshot(disk);
         change(disk, _ -> daemon.ask("blockdev-snapshot-internal-sync", Map.of("device", node(disk), "name", tag)));
         flush(disk);
     }
@@ -234,17 +242,23 @@ final class GuardedDisks implements ReplicaDisks, AutoCloseable {
      * Nobody extends a thick volume under a guest. So the whole disk must fit behind what the snapshots hold. The usual
      * room of a whole disk for each snapshot would be 25 times its size.
      */
-    private void keepThick(String disk) throws IOException {
+    @Override
+    public void reserveSnapshot(String disk) throws IOException {
+        if (driver(disk(disk)).abilities().allocation() != Abilities.Allocation.AT_CREATION) {
+            return;
+        }
         if (!imageEnds.containsKey(disk)) {
             imageEnds.put(disk, VolumeGroup.imageBytes(file(disk), disk(disk).getVolume()));
         }
         long needed = Math.max(imageEnds.getOrDefault(disk, 0L), written(disk))
                 + device(disk).sizeBytes();
-        if (driver(disk(disk)).volumes().usage().free() > 0) {
+        long lacking = needed - VolumeGroup.deviceBytes(file(disk));
+        if (lacking > 0 && driver(disk(disk)).volumes().usage().free() >= lacking) {
             extend(disk, needed);
         }
         if (VolumeGroup.deviceBytes(file(disk)) < needed) {
-            throw new NoRoom("the SAN has no room for another snapshot of disk " + disk);
+            throw new NoRoom("the SAN has no room for another snapshot of disk " + disk
+                    + "; enlarge it, or a failover keeps no other point");
         }
     }
 

@@ -1,5 +1,9 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.replication.blocks.Journal;
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
+import io.holdfast.agent.replication.history.HistoryPoints;
+import io.holdfast.agent.replication.history.UndoLog;
 import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;
@@ -7,18 +11,21 @@ import io.holdfast.protocol.replica.JournalRecord;
 import io.holdfast.protocol.replica.KeptPoint;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The points that a replica keeps as snapshots. A tag counts as stale while only some volumes may have it, so a crash
- * leaves neither half a point nor a forgotten snapshot. Other snapshots are never touched.
+ * The points that a replica keeps, in its history or as snapshots. A tag counts as stale while only some volumes may
+ * have it, so a crash leaves neither half a point nor a forgotten snapshot. Other snapshots are never touched.
  */
 final class KeptPoints {
     private static final int SPANS_PER_DAY = 24;
@@ -26,33 +33,136 @@ final class KeptPoints {
     private final ReplicaDisks disks;
     private final Journal journal;
 
-    KeptPoints(ReplicaDisks disks, Journal journal) {
+    private final UndoLog log;
+
+    KeptPoints(ReplicaDisks disks, Journal journal, UndoLog log) {
         this.disks = disks;
         this.journal = journal;
+        this.log = log;
+    }
+
+    /** A snapshot of the disks and the journal, through which a test failover reads an earlier point. */
+    private static boolean isView(ReplicaPoint point) {
+        return point.getNumber() != 0 && point.getHoldersCount() > 0;
+    }
+
+    private static boolean hasSnapshot(ReplicaPoint point) {
+        return point.getNumber() == 0 || isView(point);
+    }
+
+    private static Stream<ReplicaPoint> withId(JournalRecord record, String id) {
+        return record.getKeptList().stream()
+                .map(KeptPoint::getPoint)
+                .filter(point -> point.getId().equals(id) && !isView(point));
     }
 
     Optional<ReplicaPoint> find(String id) {
-        return journal.record().getKeptList().stream()
-                .map(KeptPoint::getPoint)
-                .filter(point -> point.getId().equals(id))
-                .findFirst();
+        return withId(journal.record(), id).findFirst();
+    }
+
+    /** The number of the point that a ReplicaWork asks for in this way; empty: the history lacks it. */
+    static OptionalLong inHistory(JournalRecord record, String wanted) {
+        if (!record.hasHistory()) {
+            return OptionalLong.empty();
+        }
+        if (wanted.isEmpty() || wanted.equals(record.getPoint().getId())) {
+            return OptionalLong.of(record.getHistory().getNumber());
+        }
+        OptionalLong instant = HistoryPoints.instant(wanted);
+        return instant.isPresent()
+                ? new HistoryPoints(record.getHistory()).lastUpTo(instant.getAsLong())
+                : withId(record, wanted)
+                        .mapToLong(ReplicaPoint::getNumber)
+                        .filter(number -> number != 0)
+                        .findFirst();
+    }
+
+    /** The point of an idle VM lasts, perhaps beyond the instant that was asked for. */
+    static ReplicaPoint asOf(ReplicaPoint point, String wanted) {
+        return point.toBuilder()
+                .setCutWallMillis(Math.min(
+                        point.getCutWallMillis(), HistoryPoints.instant(wanted).orElse(Long.MAX_VALUE)))
+                .build();
+    }
+
+    static JournalRecord.Builder dropHistory(JournalRecord.Builder next) {
+        return drop(next, point -> point.getNumber() != 0).clearHistory();
+    }
+
+    void dropViews() throws IOException {
+        journal.store(drop(journal.record().toBuilder(), KeptPoints::isView));
+    }
+
+    private static JournalRecord.Builder drop(JournalRecord.Builder next, Predicate<ReplicaPoint> which) {
+        List<KeptPoint> all = next.build().getKeptList();
+        next.clearKept();
+        for (KeptPoint kept : all) {
+            if (!which.test(kept.getPoint())) {
+                next.addKept(kept);
+            } else if (hasSnapshot(kept.getPoint())) {
+                next.addStaleTags(kept.getPoint().getTag());
+            }
+        }
+        return next;
     }
 
     /** Only while no blocks are pending. */
     void keepNewest() throws IOException {
-        ReplicaPoint newest = journal.record().getPoint();
-        if (!journal.record().getWhole() || find(newest.getId()).isPresent()) {
+        JournalRecord record = journal.record();
+        long number = record.getHistory().getNumber();
+        if (withId(record, record.getPoint().getId()).anyMatch(point -> number == 0 || point.getHoldersCount() == 0)) {
             return;
         }
+        if (record.hasHistory()) {
+            journal.store(record.toBuilder()
+                    .addKept(KeptPoint.newBuilder()
+                            .setPoint(record.getPoint().toBuilder()
+                                    .setTag(newTag())
+                                    .setNumber(number))));
+        } else if (record.getWhole()) {
+            keepSnapshot(record.getPoint(), List.of());
+        }
+    }
+
+    private static String newTag() {
+        return "holdfast-" + UUID.randomUUID();
+    }
+
+    /** Of this point's disks and these others, as they are now. Its tag is the only stale one afterwards. */
+    ReplicaPoint snapshot(ReplicaPoint point, List<String> others) throws IOException {
         deleteStale();
-        String tag = "holdfast-" + UUID.randomUUID();
+        String tag = newTag();
         journal.store(journal.record().toBuilder().addStaleTags(tag));
-        for (String disk : writable(newest.getDiskIdsList())) {
+        for (String disk : Stream.concat(writable(point.getDiskIdsList()).stream(), others.stream())
+                .toList()) {
             disks.takeSnapshot(disk, tag);
         }
+        return point.toBuilder().setTag(tag).build();
+    }
+
+    private void keepSnapshot(ReplicaPoint point, List<String> others) throws IOException {
+        ReplicaPoint taken = snapshot(point, others);
         journal.store(journal.record().toBuilder()
                 .clearStaleTags()
-                .addKept(KeptPoint.newBuilder().setPoint(newest.toBuilder().setTag(tag))));
+                .addKept(KeptPoint.newBuilder().setPoint(taken)));
+    }
+
+    private void hold(String holder, String wanted) throws IOException {
+        JournalRecord record = journal.record();
+        OptionalLong found = inHistory(record, wanted);
+        if (found.isEmpty()) {
+            mark(wanted, kept -> kept.getPointBuilder().addHolders(holder));
+            return;
+        }
+        long number = found.getAsLong();
+        ReplicaPoint.Builder point = asOf(log.point(number), wanted).toBuilder().addHolders(holder);
+        if (number == record.getHistory().getNumber() && record.getWhole()) {
+            keepSnapshot(point.build(), List.of());
+        } else {
+            journal.store(record.toBuilder()
+                    .setHistory(record.getHistory().toBuilder().setShown(number)));
+            keepSnapshot(point.setNumber(number).build(), List.of(ReplicaDisks.JOURNAL));
+        }
     }
 
     void revertTo(ReplicaPoint kept) throws IOException {
@@ -64,7 +174,7 @@ final class KeptPoints {
         for (Map.Entry<String, String> hold : order.getHoldsMap().entrySet()) {
             if (journal.record().getKeptList().stream()
                     .noneMatch(kept -> kept.getPoint().getHoldersList().contains(hold.getKey()))) {
-                mark(hold.getValue(), kept -> kept.getPointBuilder().addHolders(hold.getKey()));
+                hold(hold.getKey(), hold.getValue());
             }
         }
         String name = order.getEdit().getName();
@@ -81,17 +191,15 @@ final class KeptPoints {
     private boolean mayNameNewest(String name) {
         return journal.record().getKeptList().stream()
                         .noneMatch(kept -> kept.getPoint().getName().equals(name))
-                && find(journal.record().getPoint().getId())
-                        .map(ReplicaPoint::getName)
-                        .orElse("")
-                        .isEmpty();
+                && withId(journal.record(), journal.record().getPoint().getId())
+                        .allMatch(point -> point.getName().isEmpty());
     }
 
     /** Takes no room, so it also works on a full datastore. */
     void edit(PointEdit edit) throws IOException {
         JournalRecord.Builder next = journal.record().toBuilder();
         for (KeptPoint.Builder kept : next.getKeptBuilderList()) {
-            if (kept.getPoint().getTag().equals(edit.getTag())) {
+            if (kept.getPoint().getTag().equals(edit.getTag()) && !isView(kept.getPoint())) {
                 kept.getPointBuilder().setName(edit.getName());
                 if (edit.getName().isEmpty()) {
                     kept.clearChosenWallMillis();
@@ -137,8 +245,9 @@ final class KeptPoints {
         }
         JournalRecord.Builder next = journal.record().toBuilder();
         next.getKeptBuilderList().stream()
-                .filter(kept -> kept.getPoint().getId().equals(id))
-                .forEach(how);
+                .filter(kept -> kept.getPoint().getId().equals(id) && !isView(kept.getPoint()))
+                .min(Comparator.comparingInt(kept -> kept.getPoint().getHoldersCount()))
+                .ifPresent(how);
         journal.store(next);
     }
 
@@ -150,12 +259,13 @@ final class KeptPoints {
             ReplicaPoint point = kept.getPoint();
             List<String> holders =
                     point.getHoldersList().stream().filter(order::containsHolds).toList();
-            boolean startsFrom =
-                    !record.getWhole() && point.getId().equals(record.getPoint().getId());
+            boolean startsFrom = !record.getWhole()
+                    && !record.hasHistory()
+                    && point.getId().equals(record.getPoint().getId());
             if (startsFrom || retained.contains(kept) || !point.getName().isEmpty() || !holders.isEmpty()) {
                 next.addKept(kept.toBuilder()
                         .setPoint(point.toBuilder().clearHolders().addAllHolders(holders)));
-            } else {
+            } else if (hasSnapshot(point)) {
                 next.addStaleTags(point.getTag());
             }
         }
@@ -168,11 +278,15 @@ final class KeptPoints {
             for (String disk : writable(disks.volumes().keySet())) {
                 disks.deleteSnapshot(disk, tag);
             }
+            disks.deleteSnapshot(ReplicaDisks.JOURNAL, tag);
         }
         journal.store(journal.record().toBuilder().clearStaleTags());
     }
 
     private List<String> writable(Collection<String> all) {
-        return all.stream().filter(disks::writable).toList();
+        return all.stream()
+                .filter(disks.volumes()::containsKey)
+                .filter(disks::writable)
+                .toList();
     }
 }

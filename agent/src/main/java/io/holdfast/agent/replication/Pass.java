@@ -1,5 +1,8 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
+import io.holdfast.agent.replication.blocks.Extents;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.replica.BlockHashes;
 import io.holdfast.protocol.replica.DiskState;

@@ -1,5 +1,6 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.replication.blocks.Batch;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.RunEnds;
@@ -62,20 +63,33 @@ final class Receiver {
             parts.journal().enter(run.vmId(), run.run(), RunJournal.Phase.RUNNING);
             disks.open();
             Replica opened = new Replica(disks, asked.getWork(), () -> clockOffsetMillis + Waits.nowMillis());
-            if (asked.getWork().getSettle()) {
-                verdict = new RunEnds.Verdict(EndCause.END_CAUSE_DISKS_DONE, opened.settle(asked.getWork()));
-            } else {
-                receive(opened, disks.process());
-                verdict = new RunEnds.Verdict(EndCause.END_CAUSE_CRASHED, disks.end());
+            try {
+                if (asked.getWork().getSettle()) {
+                    verdict = new RunEnds.Verdict(EndCause.END_CAUSE_DISKS_DONE, opened.settle(asked.getWork()));
+                } else {
+                    receive(opened, disks.process());
+                    verdict = new RunEnds.Verdict(EndCause.END_CAUSE_CRASHED, disks.end());
+                }
+            } finally {
+                close(opened);
             }
         } catch (IOException | RuntimeException e) {
             writing.is(e);
             verdict = new RunEnds.Verdict(EndCause.END_CAUSE_DISKS_FAILED, Problem.of(e));
         }
-        replica = null;
         listenTo(null);
         parts.ends().told(run.uuid(), verdict);
         parts.ends().gone(run);
+    }
+
+    private void close(Replica opened) {
+        turn.lock();
+        try {
+            replica = null;
+            opened.close();
+        } finally {
+            turn.unlock();
+        }
     }
 
     private void receive(Replica opened, Process daemon) throws IOException {
@@ -86,8 +100,8 @@ final class Receiver {
         while (daemon.isAlive()) {
             turn.lock();
             try {
-                if (order.get().orElse(null) instanceof Receiving present) {
-                    opened.keep(present);
+                if (order.get().orElse(null) instanceof Receiving present && opened.keep(present)) {
+                    wake();
                 }
                 keeping.over();
             } catch (IOException e) {
@@ -189,6 +203,9 @@ final class Receiver {
             JournalRecord record = open.record();
             if (record.hasPoint()) {
                 status.setPoint(record.getPoint()).setAgeMillis(open.ageMillis());
+            }
+            if (record.hasHistory()) {
+                status.setHistory(open.history());
             }
             record.getKeptList().forEach(kept -> status.addKept(kept.getPoint()));
             return status.setProblem(writing.text().isEmpty() ? keeping.text() : writing.text());

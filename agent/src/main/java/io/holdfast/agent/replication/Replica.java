@@ -1,5 +1,13 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
+import io.holdfast.agent.replication.blocks.Journal;
+import io.holdfast.agent.replication.blocks.NoRoom;
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
+import io.holdfast.agent.replication.history.HistoryPoints;
+import io.holdfast.agent.replication.history.UndoLog;
+import io.holdfast.protocol.agent.HistoryStatus;
 import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.ReplicaWork;
@@ -15,30 +23,32 @@ import io.holdfast.protocol.replica.ReplicaState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Changes the volumes of a replica so that it can start from its newest point after a crash at any instant. That point
  * is in the volumes, or in the volumes and the journal, or in a snapshot. One thread at a time uses this.
  */
-final class Replica {
-    private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+final class Replica implements AutoCloseable {
+    /** With a history, a catch-up goes through the journal in parts of this size. */
+    private static final long PART_BYTES = 32L << 20;
     /** These words reach the manager within a line of text. */
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]{0,128}");
+
+    private static final Pattern UNSENT = Pattern.compile("[\\w-]+@\\d{1,18}@[^@]+");
     /** A sender's time counts only so near to the receiver's. People choose a clean point by its time. */
     private static final long CLOCK_TOLERANCE_MILLIS = 5000;
 
     private final ReplicaDisks disks;
     private final Journal journal;
+    private final UndoLog log;
     private final KeptPoints kept;
+    private final Settler settler;
     private final LongSupplier wallMillis;
     private Offer offer = Offer.getDefaultInstance();
     private long offeredMillis;
@@ -53,20 +63,35 @@ final class Replica {
         this.wallMillis = wallMillis;
         growth = new Growth(disks);
         journal = new Journal(disks);
-        kept = new KeptPoints(disks, journal);
+        log = new UndoLog(disks, journal);
+        kept = new KeptPoints(disks, journal, log);
+        settler = new Settler(disks, journal, log, kept, this::applyPending);
         JournalRecord.Builder next = journal.load() ? journal.record().toBuilder() : first(work);
         if (next.getHome() > work.getHome() && !takesUp(work, next.build())) {
             throw new IOException("the replica belongs to home " + next.getHome() + ", not to " + work.getHome());
         }
+        if (next.getHistory().hasSettledOn() && !work.getSettle()) {
+            throw new IOException(
+                    "the replica has been made startable, and a guest may have run on it; recover it, or make it anew");
+        }
         if (next.hasPending() && !journal.intact()) {
-            fallBack(next, "is damaged in its journal");
+            next = settler.withoutDamagedPoint();
         }
         forgetFormerVolumes(next);
-        if (work.getSettle() && !has(next, work.getPoint())) {
+        if (work.getSettle()
+                && !next.hasPoint()
+                && UNSENT.matcher(work.getPoint()).matches()) {
+            startFromUnsent(next, work.getPoint().split("@", -1));
+        }
+        if (work.getSettle() && !has(next.build(), wanted(work))) {
             throw new IOException("the replica has no whole point " + work.getPoint());
         }
         // A settle that fails must not shut the primary site out.
-        journal.store(work.getSettle() ? next : atHome(next, work));
+        if (!work.getSettle()) {
+            log.begin(atHome(next, work));
+        }
+        journal.store(next);
+        settler.undoBrokenRevert();
     }
 
     /**
@@ -95,29 +120,40 @@ final class Replica {
         if (!work.getBase().isEmpty()) {
             long now = wallMillis.getAsLong();
             first.setWhole(true).setCutWallMillis(now);
+            List<String> words = List.of(work.getBase().split(" ", -1));
             first.getPointBuilder()
-                    .setId(work.getBase())
+                    .setId(words.getFirst())
                     .setCutWallMillis(now)
                     .addAllDiskIds(disks.volumes().keySet());
             disks.volumes()
                     .keySet()
-                    .forEach(disk -> first.addDisksBuilder().setDiskId(disk).addBases(work.getBase()));
+                    .forEach(disk ->
+                            first.addDisks(Round.based(disk, words.contains(disk) ? List.of() : words.subList(0, 1))));
         }
         return first;
     }
 
-    /** A part of the newest point may have been applied. */
-    private static void fallBack(JournalRecord.Builder next, String why) {
-        LOG.error(
-                "point {} {}; the replica goes back to its last kept one",
-                next.getPoint().getId(),
-                why);
-        next.clearPending().clearWhole().clearDisks().clearPoint().setFellBack(true);
-        if (next.getKeptCount() > 0) {
-            ReplicaPoint last = next.getKeptList().getLast().getPoint();
-            next.setPoint(last.toBuilder().clearTag().clearHolders().clearName())
-                    .setCutWallMillis(last.getCutWallMillis());
+    private static String wanted(ReplicaWork work) {
+        return UNSENT.matcher(work.getPoint()).matches() ? "" : work.getPoint();
+    }
+
+    /** A former primary has lost its peer before the first point came back. It has a name, so that it never expires. */
+    private void startFromUnsent(JournalRecord.Builder next, String[] snapshot) {
+        // No sender has written yet, and the disks may be much newer than the snapshot.
+        if (next.getDisksCount() == 0 && next.getSourceId().isEmpty() && !next.getFellBack()) {
+            next.clearVolumes()
+                    .mergeFrom(first(ReplicaWork.newBuilder()
+                                    .setBase(Names.random())
+                                    .build())
+                            .build());
+            return;
         }
+        ReplicaPoint.Builder point = ReplicaPoint.newBuilder()
+                .setId(Names.random())
+                .setCutWallMillis(Long.parseLong(snapshot[1]))
+                .addAllDiskIds(List.of(snapshot[2].split(",", -1)));
+        next.setPoint(point).setCutWallMillis(point.getCutWallMillis());
+        next.addKept(KeptPoint.newBuilder().setPoint(point.setTag(snapshot[0]).setName("unsent")));
     }
 
     /** A new disk may have the id of one that was removed. */
@@ -137,8 +173,13 @@ final class Replica {
                 .map(each -> each.toBuilder().setPoint(rest.apply(each.getPoint())))
                 .filter(each -> each.getPoint().getDiskIdsCount() > 0)
                 .forEach(next::addKept);
+        for (int i = 0; i < before.getHistory().getDiskIdsCount(); i++) {
+            if (!same.test(before.getHistory().getDiskIds(i))) {
+                next.getHistoryBuilder().setDiskIds(i, "");
+            }
+        }
         if (next.setPoint(rest.apply(before.getPoint())).getPoint().getDiskIdsCount() == 0) {
-            next.clearPoint().clearWhole();
+            KeptPoints.dropHistory(next.clearPoint().clearWhole());
         }
         for (int i = 0; i < before.getPending().getDiskIdsCount(); i++) {
             if (!same.test(before.getPending().getDiskIds(i))) {
@@ -147,8 +188,9 @@ final class Replica {
         }
     }
 
-    private static boolean has(JournalRecord.Builder record, String id) {
-        return (record.hasPoint()
+    private static boolean has(JournalRecord record, String id) {
+        return KeptPoints.inHistory(record, id).isPresent()
+                || (record.hasPoint()
                         && (id.isEmpty() || id.equals(record.getPoint().getId())))
                 || record.getKeptList().stream()
                         .anyMatch(each -> each.getPoint().getId().equals(id));
@@ -157,6 +199,11 @@ final class Replica {
     /** Any thread may ask. */
     JournalRecord record() {
         return journal.record();
+    }
+
+    /** Any thread may ask. */
+    HistoryStatus history() {
+        return log.status();
     }
 
     /** Any thread may ask. */
@@ -177,6 +224,8 @@ final class Replica {
             throw new IOException("run " + next.getRun() + " of the VM is over");
         }
         opening = null;
+        log.abandon();
+        log.requireRoom();
         requireRoom(lacking, false);
         applyPending();
         offer = next;
@@ -184,6 +233,7 @@ final class Replica {
         ReplicaState.Builder state = ReplicaState.newBuilder()
                 .setVersion(SiteLine.VERSION)
                 .setVerifies(true)
+                .setDecompresses(true)
                 .setWhole(record().getWhole())
                 .addAllDisks(record().getDisksList())
                 .setJournalBytes(journal.roomBytes());
@@ -220,8 +270,11 @@ final class Replica {
             }
         }
         applyPending();
+        log.abandon();
         if (next.getDirect()) {
-            kept.keepNewest();
+            if (!record().hasHistory()) {
+                kept.keepNewest();
+            }
             journal.store(with(next.getDisksList()).setWhole(false));
         }
         journal.beginPoint();
@@ -269,13 +322,39 @@ final class Replica {
                 throw new IOException("disk " + ids.get(entry.disk()) + " is read-only, and differs from its source");
             }
         }
-        if (opened().getDirect()) {
+        if (!journals()) {
             writeAboveFloor(batch, ids);
-        } else {
-            requireRoom(Map.of(ReplicaDisks.JOURNAL, (long) batch.length()), true);
-            growth.add(batch, ids);
-            journal.stage(batch);
+            return;
         }
+        requireRoom(Map.of(ReplicaDisks.JOURNAL, (long) batch.length()), true);
+        growth.add(batch, ids);
+        journal.stage(batch);
+        if (record().hasHistory()) {
+            log.capture(batch, ids);
+        }
+        if (Math.max(journal.stagedBytes(), log.capturedBytes()) >= PART_BYTES) {
+            applyPart();
+        }
+    }
+
+    private boolean journals() throws IOException {
+        return !opened().getDirect() || record().hasHistory();
+    }
+
+    /** Writes what a catch-up has brought so far to the volumes. */
+    private void applyPart() throws IOException {
+        if (opening == null || !opening.getDirect() || journal.stagedBytes() == 0) {
+            return;
+        }
+        requireRoom(growth.bytes(), false);
+        JournalRecord.Builder next = record().toBuilder();
+        log.seal(next);
+        Journal.requireSpare(next.setPending(journal.seal().addAllDiskIds(ids(opened().getDisksList())))
+                .build());
+        log.store(next);
+        applyPending();
+        journal.beginPoint();
+        growth = new Growth(disks);
     }
 
     private void requireRoom(Map<String, Long> bytes, boolean take) throws NoRoom {
@@ -318,6 +397,7 @@ final class Replica {
         if (!record().getWhole() || record().hasPending() || !disks.volumes().containsKey(request.getDiskId())) {
             requireDirect(request.getDiskId());
         }
+        applyPart();
         BlockDevice volume = disks.device(request.getDiskId());
         return request.getGrainsOfCount() > 0
                 ? Comparison.grains(volume, request.getGrainsOfList())
@@ -326,6 +406,7 @@ final class Replica {
 
     void progress(DiskState state) throws IOException {
         requireDirect(state.getDiskId());
+        applyPart();
         flush(List.of(state.getDiskId()));
         journal.store(with(List.of(state)));
     }
@@ -342,6 +423,7 @@ final class Replica {
         ReplicaPoint told = made.getPoint();
         if (told.getId().isEmpty()
                 || !WORD.matcher(told.getId()).matches()
+                || HistoryPoints.instant(told.getId()).isPresent()
                 || !WORD.matcher(told.getDefinition()).matches()
                 || !ids.equals(ids(made.getDisksList()))) {
             throw new IOException("the point is malformed");
@@ -359,14 +441,20 @@ final class Replica {
                 .setRun(offer.getRun())
                 .setOff(offer.getOff())
                 .addAllDiskIds(ids));
-        if (opened().getDirect()) {
-            flush(ids);
-        } else {
-            next.setPending(journal.seal().addAllDiskIds(ids));
+        if (record().hasHistory()) {
+            log.seal(next);
+            next.setHistory(new HistoryPoints(next.getHistory())
+                    .with(next.getPoint(), next.getPoint().getCutWallMillis()));
         }
+        if (journals()) {
+            next.setPending(journal.seal().addAllDiskIds(ids));
+        } else {
+            flush(ids);
+        }
+        log.begin(next);
         Journal.requireSpare(next.build());
         opening = null;
-        journal.store(next);
+        log.store(next);
     }
 
     /** Other data under the id of a clean point would start in its place. */
@@ -410,7 +498,9 @@ final class Replica {
         }
     }
 
-    void keep(Receiving order) throws IOException {
+    /** True: there is more to do. */
+    boolean keep(Receiving order) throws IOException {
+        log.budget(order.getHistoryBudgetBytes());
         kept.edit(order.getEdit());
         try {
             applyPending();
@@ -419,81 +509,29 @@ final class Replica {
             // That makes room on a full datastore.
             kept.expire(order);
         }
+        if (!record().hasHistory()) {
+            return false;
+        }
+        if (log.compact(1000L * order.getKeepAllSeconds())) {
+            return true;
+        }
+        // The history outlives a failover only with a snapshot.
+        for (String disk : disks.volumes().keySet()) {
+            if (disks.writable(disk)) {
+                disks.reserveSnapshot(disk);
+            }
+        }
+        return false;
     }
 
     /** See ReplicaWork.settle in replication.proto. Gives the detail of the run's end. */
     String settle(ReplicaWork work) throws IOException {
-        String id = work.getPoint().isEmpty() ? record().getPoint().getId() : work.getPoint();
-        if (id.equals(record().getPoint().getId())) {
-            applyPending(false);
-        } else if (kept.find(id).isPresent()) {
-            keepNewestIfItFits();
-        }
-        ReplicaPoint point = record().getPoint();
-        if (!record().getWhole() || !id.equals(point.getId())) {
-            ReplicaPoint snapshot = kept.find(id).orElseThrow(() -> new IOException("point " + id + " is not kept"));
-            journal.store(record().toBuilder().setWhole(false).clearDisks());
-            kept.revertTo(snapshot);
-            point = id.equals(point.getId())
-                    ? point
-                    : snapshot.toBuilder().clearTag().clearHolders().clearName().build();
-        }
-        deleteStaleIfItFits();
-        journal.store(atHome(record().toBuilder(), work)
-                .setPoint(point)
-                .setWhole(true)
-                .clearDisks());
-        StringJoiner detail =
-                new StringJoiner(" ").add("settled:").add(id).add(Long.toString(point.getCutWallMillis()));
-        detail.add(orDash(point.getDefinition())).add(disksOf(point));
-        for (KeptPoint each : record().getKeptList()) {
-            ReplicaPoint old = each.getPoint();
-            detail.add(old.getTag() + "@" + old.getCutWallMillis() + "@" + disksOf(old));
-        }
-        return (record().getFellBack() ? detail.add("fell-back") : detail).toString();
+        journal.store(atHome(settler.settle(wanted(work), wallMillis.getAsLong()), work));
+        return SettleDetail.of(record());
     }
 
-    /** A flood of writes must not stand in the way of the points before it. */
-    private void keepNewestIfItFits() throws IOException {
-        try {
-            applyPending();
-            kept.keepNewest();
-        } catch (IOException e) {
-            if (!(e instanceof NoRoom) && isAboveFloor()) {
-                throw e;
-            }
-            JournalRecord.Builder next = record().toBuilder();
-            fallBack(next, "has no room");
-            journal.store(next);
-        }
-    }
-
-    /** Even a deletion writes a new table. A forgotten snapshot is better than a VM that can't start. */
-    private void deleteStaleIfItFits() throws IOException {
-        try {
-            kept.deleteStale();
-        } catch (IOException e) {
-            if (isAboveFloor()) {
-                throw e;
-            }
-            LOG.warn("snapshots {} may stay in the volumes: {}", record().getStaleTagsList(), Problem.of(e));
-        }
-    }
-
-    private boolean isAboveFloor() {
-        try {
-            disks.requireRoom(disks.volumes().keySet().stream().collect(Collectors.toMap(id -> id, _ -> 1L)), false);
-            return true;
-        } catch (NoRoom e) {
-            return false;
-        }
-    }
-
-    private static String disksOf(ReplicaPoint point) {
-        return orDash(String.join(",", point.getDiskIdsList()));
-    }
-
-    private static String orDash(String text) {
-        return text.isEmpty() ? "-" : text;
+    @Override
+    public void close() {
+        log.close();
     }
 }

@@ -204,4 +204,9 @@ public final class Replication {
             });
         });
     }
+
+    /** A revert may go on into the history of a former replica. */
+    public CommandResult workOnDisks(Command command) {
+        return vms.workOnDisks(command, new SnapshotRewind(parts));
+    }
 }

@@ -4,6 +4,9 @@ import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import io.holdfast.agent.backup.DirtyBitmaps;
 import io.holdfast.agent.lease.DatastoreLease;
+import io.holdfast.agent.replication.blocks.BlockDevice;
+import io.holdfast.agent.replication.blocks.Extents;
+import io.holdfast.agent.replication.blocks.NbdClient;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.tracking.ChangeTracking;
@@ -54,10 +57,10 @@ final class RestingSource {
     void send() throws IOException {
         requireOff();
         stamps = readStamps();
-        order.getDisksList().forEach(disk -> states.put(disk.getDiskId(), round.known(disk.getDiskId())));
+        round.sentDisks().forEach(disk -> states.put(disk.getDiskId(), round.known(disk.getDiskId())));
         List<String> ids = List.copyOf(states.keySet());
         List<Disk> changed =
-                order.getDisksList().stream().filter(disk -> !arrived(disk)).toList();
+                round.sentDisks().stream().filter(disk -> !arrived(disk)).toList();
         if (changed.isEmpty() && round.describes(ids)) {
             round.figures().checked(plugged);
             round.confirm();
@@ -72,7 +75,7 @@ final class RestingSource {
                 && last.getDiskIdsList().containsAll(ids);
         String point = same ? last.getId() : Names.random();
         List<DiskState> after = new ArrayList<>();
-        for (Disk disk : order.getDisksList()) {
+        for (Disk disk : round.sentDisks()) {
             // The next run here inherits the bitmap of the former base, and needs no comparison either.
             Set<String> bases = new LinkedHashSet<>(List.of(point, name(disk)));
             bases.addAll(Objects.requireNonNull(states.get(disk.getDiskId())).getBasesList());
@@ -86,7 +89,7 @@ final class RestingSource {
     boolean verify(Verification verification, long untilMillis) throws IOException {
         requireOff();
         stamps = readStamps();
-        List<Disk> disks = FirmwareVolume.guestDisks(order.getDisksList());
+        List<Disk> disks = FirmwareVolume.guestDisks(round.sentDisks());
         if (!disks.stream().allMatch(this::arrived)) {
             return false;
         }
@@ -113,7 +116,7 @@ final class RestingSource {
 
     private Map<String, String> readStamps() throws IOException {
         Map<String, String> all = new HashMap<>();
-        for (Disk disk : FirmwareVolume.guestDisks(order.getDisksList())) {
+        for (Disk disk : FirmwareVolume.guestDisks(round.sentDisks())) {
             requireCopiedBack(disk);
             all.put(disk.getDiskId(), driver(disk).directory().isPresent() ? tracking.stamp(disk) : "");
         }

@@ -1,6 +1,7 @@
 package io.holdfast.agent.replication;
 
 import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.replication.blocks.Batch;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.vm.FirmwareVolume;
@@ -19,6 +20,7 @@ import io.holdfast.protocol.replica.ToReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A sender's talk with the replica, from one offer to the next. */
@@ -116,6 +118,24 @@ final class Round implements AutoCloseable {
         cutWallMillis = System.currentTimeMillis();
     }
 
+    /** The ordered disks whose data is sent. */
+    List<Disk> sentDisks() {
+        return order.getDisksList().stream()
+                .filter(disk -> sends(disk.getDiskId()))
+                .toList();
+    }
+
+    boolean sends(String disk) {
+        return !order.getExcludedDiskIdsList().contains(disk);
+    }
+
+    /** Without a base, so that such a disk is compared when it is included again. */
+    private List<DiskState> withExcluded(List<DiskState> states) {
+        return Stream.concat(
+                        states.stream(), order.getExcludedDiskIdsList().stream().map(disk -> based(disk, List.of())))
+                .toList();
+    }
+
     /** Whether the replica's point would be right for these disks, if none has changed. */
     boolean describes(List<String> ids) {
         ReplicaPoint last = replica.getPoint();
@@ -124,7 +144,9 @@ final class Round implements AutoCloseable {
                 && last.getRun() == order.getRun()
                 && last.getOff() == order.getOff()
                 && last.getDefinition().equals(order.getDefinition())
-                && last.getDiskIdsList().equals(ids);
+                && last.getDiskIdsList()
+                        .equals(Stream.concat(ids.stream(), order.getExcludedDiskIdsList().stream())
+                                .toList());
     }
 
     /** Tells that it is still right. */
@@ -137,8 +159,9 @@ final class Round implements AutoCloseable {
 
     void open(List<DiskState> states, boolean direct) throws IOException {
         line.ask(ToReplica.newBuilder()
-                .setOpening(Opening.newBuilder().addAllDisks(states).setDirect(direct)));
-        disks = Replica.ids(states);
+                .setOpening(
+                        Opening.newBuilder().addAllDisks(withExcluded(states)).setDirect(direct)));
+        disks = Replica.ids(withExcluded(states));
     }
 
     /** A block at most. */
@@ -179,8 +202,7 @@ final class Round implements AutoCloseable {
 
     private void sendBatch() throws IOException {
         if (batch != null && !batch.isEmpty()) {
-            line.send(batch, bandwidth);
-            figures.sent(batch.length());
+            figures.sent(batch.length(), line.send(batch, bandwidth, replica.getDecompresses()));
             batch.clear();
         }
     }
@@ -210,7 +232,7 @@ final class Round implements AutoCloseable {
     void commit(String id, List<DiskState> states) throws IOException {
         sendBatch();
         ReplicaPoint point = point(id, disks);
-        line.ask(ToReplica.newBuilder().setCommit(made(point).addAllDisks(states)));
+        line.ask(ToReplica.newBuilder().setCommit(made(point).addAllDisks(withExcluded(states))));
         acknowledged(point);
     }
 

@@ -3,6 +3,7 @@ package io.holdfast.agent.replication;
 import io.holdfast.agent.backup.DirtyBitmaps;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.lease.DatastoreLease;
+import io.holdfast.agent.replication.blocks.Extents;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.agent.vm.FirmwareVolume;
@@ -119,8 +120,11 @@ final class RunningSource {
         for (Map.Entry<String, DirtyBitmaps.Node> each :
                 qemu.disks(round.order()).entrySet()) {
             round.requireRoom(each.getKey(), each.getValue().sizeBytes());
-            disks.add(LiveDisk.of(each.getValue(), round.known(each.getKey())));
-            for (String spent : disks.getLast().spentBitmaps()) {
+            LiveDisk disk = LiveDisk.of(each.getValue(), round.known(each.getKey()));
+            if (round.sends(each.getKey())) {
+                disks.add(disk);
+            }
+            for (String spent : disk.spentBitmaps()) {
                 qemu.removeBitmap(each.getValue().name(), spent);
             }
         }

@@ -45,8 +45,9 @@ final class SenderFigures {
         status.setBacklogBytes(bytes);
     }
 
-    synchronized void sent(long bytes) {
-        status.setSentBytes(status.getSentBytes() + bytes)
+    synchronized void sent(long bytes, long onLink) {
+        status.setLinkBytes(status.getLinkBytes() + onLink)
+                .setSentBytes(status.getSentBytes() + bytes)
                 .setBacklogBytes(Math.max(0, status.getBacklogBytes() - bytes));
     }
 

@@ -6,6 +6,8 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.unix.Socket;
 import io.holdfast.agent.link.OwnCertificate;
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.Zstd;
 import io.holdfast.agent.system.GnuTls;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.protocol.agent.SiteLink;
@@ -28,7 +30,7 @@ import java.util.List;
 /**
  * The connection of one VM to its replica. The caller first names its certificate, since each peer site is shown
  * another one. Frames follow within TLS. A frame begins with a number: the length of a {@link Batch}, or that of a
- * message with all bits turned.
+ * message with all bits turned. The length of a compressed batch has bit 30 set, and does not count the number itself.
  *
  * <p>One thread uses the line and then closes it. Any thread may {@link #cut} it.
  */
@@ -46,6 +48,7 @@ final class SiteLine implements AutoCloseable {
 
     private static final int MOST_MESSAGE_BYTES = 128 << 10;
     private static final int SLICE_BYTES = 32 << 10;
+    private static final int COMPRESSED = 1 << 30;
 
     private final Socket socket;
     private final GnuTls tls;
@@ -153,10 +156,24 @@ final class SiteLine implements AutoCloseable {
         }
     }
 
-    void send(Batch batch, Bandwidth bandwidth) throws IOException {
-        MemorySegment all = MemorySegment.ofBuffer(batch.bytes(batch.length()));
-        for (int at = 0; at < batch.length(); at += SLICE_BYTES) {
-            int length = Math.min(SLICE_BYTES, batch.length() - at);
+    /** Gives how many bytes it has taken on the link. A batch that does not shrink goes as it is. */
+    long send(Batch batch, Bandwidth bandwidth, boolean compress) throws IOException {
+        MemorySegment frame = MemorySegment.ofBuffer(batch.bytes(batch.length()));
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment room = arena.allocate(batch.length());
+            long length = compress ? Zstd.compress(frame, room.asSlice(Integer.BYTES)) : -1;
+            if (length > 0) {
+                room.asByteBuffer().putInt((int) length | COMPRESSED);
+                frame = room.asSlice(0, Integer.BYTES + length);
+            }
+            sendPaced(frame, bandwidth);
+            return frame.byteSize();
+        }
+    }
+
+    private void sendPaced(MemorySegment all, Bandwidth bandwidth) throws IOException {
+        for (long at = 0; at < all.byteSize(); at += SLICE_BYTES) {
+            int length = (int) Math.min(SLICE_BYTES, all.byteSize() - at);
             long wait = bandwidth.waitMillis(length, System.nanoTime());
             if (wait > 0) {
                 Waits.sleep(wait);
@@ -178,10 +195,24 @@ final class SiteLine implements AutoCloseable {
     }
 
     void batch(int frame, Batch into) throws IOException {
-        if (frame < Integer.BYTES || frame > Batch.MOST_BYTES) {
+        int length = frame & ~COMPRESSED;
+        requireSoundBatch(length >= Integer.BYTES && length <= Batch.MOST_BYTES);
+        if (length == frame) {
+            fill(MemorySegment.ofBuffer(into.bytes(frame).putInt(frame)));
+            return;
+        }
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment compressed = arena.allocate(length);
+            fill(compressed);
+            long whole = Zstd.decompress(compressed, MemorySegment.ofBuffer(into.bytes(Batch.MOST_BYTES)));
+            requireSoundBatch(whole >= Integer.BYTES && whole == into.length());
+        }
+    }
+
+    private static void requireSoundBatch(boolean sound) throws IOException {
+        if (!sound) {
             throw new IOException("a batch of the peer site is malformed");
         }
-        fill(MemorySegment.ofBuffer(into.bytes(frame).putInt(frame)));
     }
 
     /** The receiver's next answer. Its refusal is thrown. */

@@ -2,6 +2,8 @@ package io.holdfast.agent.replication;
 
 import io.holdfast.agent.backup.DirtyBitmaps;
 import io.holdfast.agent.encryption.Xts;
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.Extents;
 import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.ReservedFile;

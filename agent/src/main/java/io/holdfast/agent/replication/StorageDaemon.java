@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.encryption.VolumeKeys;
+import io.holdfast.agent.replication.blocks.NbdClient;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Login;

@@ -35,18 +35,26 @@ public final class DiskWork {
 
     private final VmCommands.Parts parts;
 
+    /** Does the part of SNAPSHOT_REWIND that follows the revert. */
+    public interface Rewinder {
+        void rewind(LocalRun run, SnapshotWork work, boolean onlyCheck) throws IOException;
+    }
+
     public DiskWork(VmCommands.Parts parts) {
         this.parts = parts;
     }
 
     /** Does it all, and has the run end. */
-    void carryOut(LocalRun localRun, List<SnapshotWork> all) {
+    void carryOut(LocalRun localRun, List<SnapshotWork> all, Rewinder rewinder) {
         RunEnds.Verdict verdict = new RunEnds.Verdict(EndCause.END_CAUSE_DISKS_DONE, "");
         try {
-            checkFirst(localRun, all);
+            checkFirst(localRun, all, rewinder);
             for (SnapshotWork work : all) {
                 for (Disk disk : work.getDisksList()) {
                     carryOut(localRun, work, disk);
+                }
+                if (work.hasJournal()) {
+                    rewinder.rewind(localRun, work, false);
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
@@ -72,23 +80,30 @@ public final class DiskWork {
     }
 
     /** A revert that stops between two disks leaves a VM that must not start. So all are looked at before any write. */
-    private void checkFirst(LocalRun localRun, List<SnapshotWork> all) throws IOException, InterruptedException {
+    private void checkFirst(LocalRun localRun, List<SnapshotWork> all, Rewinder rewinder)
+            throws IOException, InterruptedException {
         try {
             for (SnapshotWork work : all) {
                 // On a full pool, qemu-img would wait even to open the image.
                 Drivers.checkNotFull(
                         work.getDisksList(), parts.environment().get().datastores());
-                for (Disk disk :
-                        work.getAction() == SnapshotAction.SNAPSHOT_REVERT ? work.getDisksList() : List.<Disk>of()) {
+                for (Disk disk : reverts(work) ? work.getDisksList() : List.<Disk>of()) {
                     if (!holds(localRun, disk, work.getTag())) {
                         throw new IOException("disk " + disk.getVolume() + " does not hold the snapshot "
                                 + work.getTag() + "; delete the snapshot");
                     }
                 }
+                if (work.hasJournal()) {
+                    rewinder.rewind(localRun, work, true);
+                }
             }
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException(UNTOUCHED + e.getMessage(), e);
         }
+    }
+
+    private static boolean reverts(SnapshotWork work) {
+        return work.getAction() == SnapshotAction.SNAPSHOT_REVERT || work.getAction() == SnapshotAction.SNAPSHOT_REWIND;
     }
 
     private boolean holds(LocalRun localRun, Disk disk, String tag) throws IOException, InterruptedException {
@@ -99,7 +114,7 @@ public final class DiskWork {
     private void carryOut(LocalRun localRun, SnapshotWork work, Disk disk) throws IOException, InterruptedException {
         String image = cached(disk, image(disk, parts.environment().get().datastores()));
         parts.drivers().restoreHeadroom(disk, parts.environment().get().datastores());
-        boolean there = work.getAction() == SnapshotAction.SNAPSHOT_REVERT || holds(localRun, disk, work.getTag());
+        boolean there = reverts(work) || holds(localRun, disk, work.getTag());
         switch (work.getAction()) {
             case SNAPSHOT_CREATE -> {
                 if (!there) {
@@ -113,7 +128,7 @@ public final class DiskWork {
                     run(localRun, disk, "-d", work.getTag(), image);
                 }
             }
-            case SNAPSHOT_REVERT -> run(localRun, disk, "-a", work.getTag(), image);
+            case SNAPSHOT_REVERT, SNAPSHOT_REWIND -> run(localRun, disk, "-a", work.getTag(), image);
             case UNRECOGNIZED -> throw new IOException("this agent doesn't know the work; upgrade it");
         }
     }

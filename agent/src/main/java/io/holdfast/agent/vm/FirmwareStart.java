@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Gives a run its UEFI variables and its TPM. Only for a run that owns its disks, and has no process yet. */
-final class FirmwareStart {
+public final class FirmwareStart {
     private static final Logger LOG = LoggerFactory.getLogger(FirmwareStart.class);
 
     private FirmwareStart() {}
@@ -50,13 +50,16 @@ final class FirmwareStart {
         }
     }
 
-    /** A drill copy begins with the state of its snapshot, and saves nothing. */
+    /** A drill copy begins with the state of its snapshot, and saves nothing. An earlier state is given to it later. */
     static void prepareDrill(StartVm start, VmCommands.Parts parts) throws IOException {
         if (!start.getHardware().getUefi()) {
             return;
         }
         Disk disk = FirmwareVolume.among(start.getDisksList())
                 .orElseThrow(() -> new IllegalArgumentException("a drill copy with UEFI needs a firmware volume"));
+        if (disk.getSnapshot().hasJournal()) {
+            return;
+        }
         VolumeStore.Source source = DrillDisks.snapshot(
                 disk, parts.drivers(), parts.environment().get().datastores());
         FirmwareContent saved = FirmwareVolume.withFile(raw -> {
@@ -64,6 +67,10 @@ final class FirmwareStart {
             DiskTools.run(source.between(convert, raw.toString()), FirmwareVolume.LIMIT_SECONDS, source.driver());
             return FirmwareImage.newest(raw).content();
         });
+        prepareDrill(start, parts, saved);
+    }
+
+    public static void prepareDrill(StartVm start, VmCommands.Parts parts, FirmwareContent saved) throws IOException {
         new FirmwareWorkingCopy(start.getVmId(), start.getRun(), "")
                 .create(atStart(start, saved, false), start.getHardware(), encrypted(start), parts.hypervisor());
     }

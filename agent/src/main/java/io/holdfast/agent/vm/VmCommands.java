@@ -23,6 +23,7 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.ShutDownVm;
+import io.holdfast.protocol.agent.SnapshotWork;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.StopVm;
 import java.io.IOException;
@@ -146,13 +147,16 @@ public final class VmCommands {
     }
 
     /** A run that works on the VM's disks and has no guest. */
-    public CommandResult workOnDisks(Command command) {
+    public CommandResult workOnDisks(Command command, DiskWork.Rewinder rewinder) {
         // It gets no working copy of the firmware: that would be saved over what a revert has brought back.
         StartVm.Builder vm = command.getWorkOnDisks().getVm().toBuilder().clearDevices();
         vm.getHardwareBuilder().setUefi(false).clearTuning();
+        command.getWorkOnDisks().getWorkList().stream()
+                .filter(SnapshotWork::hasJournal)
+                .forEach(work -> vm.addDisks(work.getJournal()).clearHardware().clearLayout());
         return start(command, vm.build(), null, (localRun, xml) -> {
             parts.changed().run();
-            diskWork.carryOut(localRun, command.getWorkOnDisks().getWorkList());
+            diskWork.carryOut(localRun, command.getWorkOnDisks().getWorkList(), rewinder);
             return Results.done(command.getOperationId());
         });
     }

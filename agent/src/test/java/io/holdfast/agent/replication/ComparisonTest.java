@@ -2,6 +2,7 @@ package io.holdfast.agent.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.agent.replication.blocks.Batch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,5 +1,9 @@
 package io.holdfast.agent.replication;
 
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
+import io.holdfast.agent.replication.blocks.NoRoom;
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -20,6 +24,10 @@ final class MemoryDisks implements ReplicaDisks {
     int changesLeft = Integer.MAX_VALUE;
     /** Above the floor. Below 0, snapshots fail too. */
     long spareBytes = Long.MAX_VALUE;
+    /** A larger one has a history. */
+    long journalBytes = 1L << 30;
+
+    boolean thickAndFull;
 
     private final Map<String, Device> devices = new TreeMap<>();
 
@@ -32,7 +40,7 @@ final class MemoryDisks implements ReplicaDisks {
 
         @Override
         public long sizeBytes() {
-            return 1L << 30;
+            return equals(devices.get(JOURNAL)) ? journalBytes : 1L << 30;
         }
 
         @Override
@@ -146,6 +154,18 @@ final class MemoryDisks implements ReplicaDisks {
     }
 
     @Override
+    public boolean keepsSnapshots() {
+        return true;
+    }
+
+    @Override
+    public void reserveSnapshot(String disk) throws NoRoom {
+        if (thickAndFull) {
+            throw new NoRoom("no room for a snapshot");
+        }
+    }
+
+    @Override
     public void takeSnapshot(String disk, String tag) throws IOException {
         changeSnapshots();
         device(disk).snapshots.put(tag, Map.copyOf(device(disk).pages));
@@ -153,7 +173,9 @@ final class MemoryDisks implements ReplicaDisks {
 
     @Override
     public void deleteSnapshot(String disk, String tag) throws IOException {
-        changeSnapshots();
+        if (!disk.equals(JOURNAL) || device(disk).snapshots.containsKey(tag)) {
+            changeSnapshots();
+        }
         device(disk).snapshots.remove(tag);
     }
 

@@ -2,6 +2,9 @@ package io.holdfast.agent.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.Journal;
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.testing.Releases;
 import io.holdfast.protocol.agent.Receiving;
@@ -139,5 +142,17 @@ class ReleasedReplicaTest {
         assertThat(Arrays.mismatch(found.array(), expected))
                 .as("the first wrong byte")
                 .isEqualTo(-1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicas")
+    void aHistoryBeginsWithoutANewFirstCopy(Path archive) throws Exception {
+        JournalRecord record = open(archive);
+        disks.journalBytes = 2L << 30;
+        JournalRecord grown =
+                new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> 0).record();
+        assertThat(grown.getDisksList()).isEqualTo(record.getDisksList());
+        assertThat(settle(record.getKept(0).getPoint().getId())).contains(" history/");
+        assertBlocks(17, 17);
     }
 }

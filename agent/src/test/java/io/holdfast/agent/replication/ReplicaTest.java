@@ -3,6 +3,11 @@ package io.holdfast.agent.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.agent.replication.blocks.Batch;
+import io.holdfast.agent.replication.blocks.BlockDevice;
+import io.holdfast.agent.replication.blocks.Journal;
+import io.holdfast.agent.replication.blocks.NoRoom;
+import io.holdfast.agent.replication.blocks.ReplicaDisks;
 import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.Receiving;
 import io.holdfast.protocol.agent.ReplicaPoint;

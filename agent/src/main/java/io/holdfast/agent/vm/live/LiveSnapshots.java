@@ -210,7 +210,7 @@ public final class LiveSnapshots {
                         }
                         yield delete(id, run.uuid(), asked.getWork().getTag(), nodes);
                     }
-                    case SNAPSHOT_REVERT, UNRECOGNIZED ->
+                    case SNAPSHOT_REVERT, SNAPSHOT_REWIND, UNRECOGNIZED ->
                         Results.refused(id, "unknown-command", "that can't be done while the guest runs");
                 };
             } catch (IllegalArgumentException e) {

@@ -1,4 +1,4 @@
-package io.holdfast.agent.replication;
+package io.holdfast.agent.replication.blocks;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -12,21 +12,21 @@ import org.jspecify.annotations.Nullable;
  * number of its disk (2), whether it is of zeros (2), its length (4), its offset (8), and its data if it has any. A
  * batch lies outside the heap, and belongs to one thread.
  */
-final class Batch implements AutoCloseable {
+public final class Batch implements AutoCloseable {
     /** The unit of hashes and of a spool, and the most data of an entry. */
-    static final int BLOCK = 64 << 10;
+    public static final int BLOCK = 64 << 10;
 
-    static final int MOST_BYTES = 516 << 10;
-    static final int MOST_ZEROS = 32 << 20;
+    public static final int MOST_BYTES = 516 << 10;
+    public static final int MOST_ZEROS = 32 << 20;
 
     private static final int ENTRY_BYTES = 16;
     private static final int MOST_ENTRIES = 256;
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(BLOCK).asReadOnlyBuffer();
 
     /** @param data null: zeros */
-    record Entry(
+    public record Entry(
             int disk, long offset, int length, @Nullable ByteBuffer data) {
-        void writeTo(BlockDevice device) throws IOException {
+        public void writeTo(BlockDevice device) throws IOException {
             if (data == null) {
                 device.zero(offset, length);
             } else {
@@ -39,38 +39,38 @@ final class Batch implements AutoCloseable {
     private final ByteBuffer bytes = arena.allocate(MOST_BYTES).asByteBuffer().putInt(0, Integer.BYTES);
     private int count;
 
-    static ByteBuffer zeros(int length) {
+    public static ByteBuffer zeros(int length) {
         return ZEROS.slice(0, length);
     }
 
-    static boolean allZeros(ByteBuffer block) {
+    public static boolean allZeros(ByteBuffer block) {
         return block.mismatch(zeros(block.remaining())) < 0;
     }
 
-    int length() {
+    public int length() {
         return bytes.getInt(0);
     }
 
     /** Its first bytes, to be read or filled. */
-    ByteBuffer bytes(int length) {
+    public ByteBuffer bytes(int length) {
         return bytes.slice(0, length);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return length() == Integer.BYTES;
     }
 
     /** Another entry may not fit. */
-    boolean isFull() {
+    public boolean isFull() {
         return count == MOST_ENTRIES || length() + ENTRY_BYTES + BLOCK > MOST_BYTES;
     }
 
-    void clear() {
+    public void clear() {
         bytes.putInt(0, Integer.BYTES);
         count = 0;
     }
 
-    void add(Entry entry) {
+    public void add(Entry entry) {
         ByteBuffer data = entry.data();
         bytes.position(length()).putShort((short) entry.disk()).putShort((short) (data == null ? 1 : 0));
         bytes.putInt(entry.length()).putLong(entry.offset());
@@ -81,7 +81,7 @@ final class Batch implements AutoCloseable {
         count++;
     }
 
-    List<Entry> entries() throws IOException {
+    public List<Entry> entries() throws IOException {
         require(length() >= Integer.BYTES && length() <= MOST_BYTES);
         List<Entry> entries = new ArrayList<>();
         ByteBuffer rest = bytes(length()).position(Integer.BYTES);

@@ -1,12 +1,12 @@
-package io.holdfast.agent.replication;
+package io.holdfast.agent.replication.blocks;
 
 import java.io.IOException;
 
 /** A replica can't grow. Unlike other failures, this one does not pass by itself. */
-final class NoRoom extends IOException {
+public final class NoRoom extends IOException {
     private static final long serialVersionUID = 1;
 
-    NoRoom(String message) {
+    public NoRoom(String message) {
         super(message);
     }
 }

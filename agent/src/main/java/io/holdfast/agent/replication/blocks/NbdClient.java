@@ -1,4 +1,4 @@
-package io.holdfast.agent.replication;
+package io.holdfast.agent.replication.blocks;
 
 import io.holdfast.agent.system.LibC;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.Map;
  * A connection to an NBD server of QEMU, with many requests in flight: one at a time, Ceph takes only a few hundred
  * scattered blocks a second. One thread at a time uses it, and any may close it.
  */
-final class NbdClient implements BlockDevice, AutoCloseable {
+public final class NbdClient implements BlockDevice, AutoCloseable {
     private static final String ALLOCATION = "base:allocation";
 
     private static final long OPTION_MAGIC = 0x49484156454F5054L;
@@ -73,17 +73,17 @@ final class NbdClient implements BlockDevice, AutoCloseable {
         }
     }
 
-    static NbdClient ofDisk(Path socket, String export) throws IOException {
+    public static NbdClient ofDisk(Path socket, String export) throws IOException {
         return new NbdClient(socket, export, ALLOCATION);
     }
 
     /** Its extents are the dirty ones. */
-    static NbdClient ofBitmap(Path socket, String export, String bitmap) throws IOException {
+    public static NbdClient ofBitmap(Path socket, String export, String bitmap) throws IOException {
         return new NbdClient(socket, export, "qemu:dirty-bitmap:" + bitmap);
     }
 
     /** From now on, zeros are written as data. */
-    void writePlainZeros() {
+    public void writePlainZeros() {
         plainZeros = true;
     }
 

@@ -1,10 +1,10 @@
-package io.holdfast.agent.replication;
+package io.holdfast.agent.replication.blocks;
 
 import java.io.IOException;
 
 /** Some ranges of a disk. */
 @FunctionalInterface
-interface Extents {
+public interface Extents {
     /** Takes ranges in ascending order. */
     @FunctionalInterface
     interface Taker {

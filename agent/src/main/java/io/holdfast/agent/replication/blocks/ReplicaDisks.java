@@ -1,11 +1,11 @@
-package io.holdfast.agent.replication;
+package io.holdfast.agent.replication.blocks;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
 /** The volumes of a replica, by the ids of their disks. */
-interface ReplicaDisks {
+public interface ReplicaDisks {
     String JOURNAL = "journal";
 
     /** Writes that may be repeated. */
@@ -35,11 +35,17 @@ interface ReplicaDisks {
     long clusterBytes(String disk) throws IOException;
 
     /**
-     * Throws unless the volumes can grow by so much, and leave the {@link SpaceFloor} free.
+     * Throws unless the volumes can grow by so much, and leave their datastore's floor free.
      *
      * @param take they are about to
      */
     void requireRoom(Map<String, Long> bytesByDisk, boolean take) throws NoRoom;
+
+    /** False: one of them is a raw file. */
+    boolean keepsSnapshots();
+
+    /** Gives a thick volume the room that a guest needs after a snapshot. */
+    void reserveSnapshot(String disk) throws IOException;
 
     void takeSnapshot(String disk, String tag) throws IOException;
 

@@ -1,10 +1,10 @@
-package io.holdfast.agent.replication;
+package io.holdfast.agent.replication.blocks;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** A disk as a guest would see it. Its extents are those that may hold data. Requests end only with {@link #finish}. */
-interface BlockDevice extends Extents {
+public interface BlockDevice extends Extents {
     long sizeBytes();
 
     void read(ByteBuffer into, long offset) throws IOException;
