@@ -236,8 +236,13 @@ public sealed interface Request {
      * Takes the disks of a VM that is off back to this snapshot. What they hold now is lost. Newer disks are detached.
      *
      * @param settings its size, its hardware and its network interfaces go back too
+     * @param beforeMillis on to the last point of its history up to then; 0: no further
      */
-    record RevertToSnapshot(SnapshotId snapshot, boolean settings) implements Request {
+    record RevertToSnapshot(SnapshotId snapshot, boolean settings, long beforeMillis) implements Request {
+        public RevertToSnapshot(SnapshotId snapshot, boolean settings) {
+            this(snapshot, settings, 0);
+        }
+
         public RevertToSnapshot(SnapshotId snapshot) {
             this(snapshot, false);
         }

@@ -32,7 +32,12 @@ public record Replica(
     /** The id of the disk that takes each point before it is applied. */
     public static final String JOURNAL = "journal";
 
+    /** With an instant behind it, this asks for the last point of the history up to then. */
+    public static final String BEFORE = "before-";
+
+    /** For one point. What a journal has beyond that is for its history. */
     public static final long JOURNAL_BYTES = 1L << 30;
+
     private static final long SMALLEST_JOURNAL_BYTES = 64L << 20;
 
     public Replica {
@@ -64,7 +69,7 @@ public record Replica(
         return new Replica(home.plan(), home.number(), home.witnessed(), role, "", "", List.of(), null, null, "");
     }
 
-    /** The size of the journal for these disks, in whole MiB. */
+    /** The size of a journal without a history for these disks, in whole MiB. */
     public static long journalBytes(List<Disk> disks) {
         long sum = disks.stream()
                 .filter(disk -> !isJournal(disk))

@@ -1,17 +1,20 @@
 package io.holdfast.core.sites;
 
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Replica;
+import io.holdfast.core.volumes.ReplicaHistory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a run that has settled a replica tells in its detail (ReplicaWork in replication.proto).
  *
  * @param disks the ids of those that the point has
- * @param fellBack the newest point was given up
+ * @param fellBack points were given up
  */
 public record Settlement(Replica.Point point, List<String> disks, List<Kept> kept, boolean fellBack) {
     private static final String MILLIS = "[0-9]{1,18}";
@@ -50,5 +53,38 @@ public record Settlement(Replica.Point point, List<String> disks, List<Kept> kep
 
     private static String part(String word) {
         return word.equals("-") ? "" : word;
+    }
+
+    /** The history that the same detail tells of this snapshot; null: it has none. */
+    public @Nullable ReplicaHistory history(String detail, Snapshot snapshot, Disk journal) {
+        return fields(detail, "history/" + snapshot.tag() + "/" + MILLIS + "/" + MILLIS)
+                .findFirst()
+                .map(span -> new ReplicaHistory(
+                        journal,
+                        Long.parseLong(span[2]),
+                        Long.parseLong(span[3]),
+                        fields(detail, "point/" + MILLIS + "/.*")
+                                .map(its -> new ReplicaHistory.Kept(Long.parseLong(its[1]), its[2]))
+                                .toList(),
+                        fields(detail, "disks/" + MILLIS + "/.*")
+                                .map(its -> new ReplicaHistory.DiskSet(
+                                        Long.parseLong(its[1]), List.of(its[2].split(",", -1))))
+                                .toList(),
+                        point.id(),
+                        0))
+                .orElse(null);
+    }
+
+    private static Stream<String[]> fields(String detail, String form) {
+        return Stream.of(detail.split(" ", -1))
+                .filter(word -> word.matches(form))
+                .map(word -> word.split("/", -1));
+    }
+
+    /** Whether its point is the one that was asked for in this way. */
+    public boolean answers(String asked) {
+        return asked.matches(Replica.BEFORE + MILLIS)
+                ? point.cutWallMillis() <= Long.parseLong(asked.substring(Replica.BEFORE.length()))
+                : asked.isEmpty() || asked.contains("@") || asked.equals(point.id());
     }
 }

@@ -44,9 +44,9 @@ public sealed interface SiteRequest {
     record BeginReceiving(VmId vm, Disk journal) implements SiteRequest {}
 
     /**
-     * A replica that is RECEIVING gets this record. It keeps its journal, named or not. Other disks wait in
-     * {@link Replica#nextDisks} for the end of its receiver. The volume of a larger disk grows, and that of a removed
-     * one stays.
+     * A replica that is RECEIVING gets this record. It keeps its journal, named or not, which can only grow. Other
+     * disks wait in {@link Replica#nextDisks} for the end of its receiver. The volume of a larger disk grows, and that
+     * of a removed one stays. That of a replaced one is deleted.
      */
     record Reshape(Vm vm) implements SiteRequest {}
 
@@ -68,6 +68,7 @@ public sealed interface SiteRequest {
      * The peer has acknowledged this point, which has all writes of this run.
      *
      * @param run of the VM's placement; 0: it has none
+     * @param point as the base of ReplicaWork in replication.proto
      */
     record Sent(long run, String point) {}
 

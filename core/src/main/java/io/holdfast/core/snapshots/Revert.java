@@ -24,13 +24,14 @@ public record Revert(Vm vm, Snapshot snapshot) {
     /** Disks that the VM has got since. What is only read has no instant, and the firmware is no disk of the guest. */
     public List<Disk> detaches() {
         return vm.guestDisks().stream()
-                .filter(disk -> !disk.readOnly() && snapshot.disks().stream().noneMatch(disk::sameVolume))
+                .filter(disk ->
+                        !disk.readOnly() && snapshot.revertedDisks().stream().noneMatch(disk::sameVolume))
                 .toList();
     }
 
     /** Disks that a revert to an older snapshot has detached. */
     public List<Disk> attaches() {
-        return snapshot.disks().stream()
+        return snapshot.revertedDisks().stream()
                 .filter(disk -> !SnapshotHolds.writesTo(vm, disk))
                 .toList();
     }

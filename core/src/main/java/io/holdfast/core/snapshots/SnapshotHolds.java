@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Memory;
+import io.holdfast.core.volumes.ReplicaHistory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import java.util.List;
@@ -64,11 +65,13 @@ public final class SnapshotHolds {
                 && memory.slots().stream().anyMatch(slot -> slot.device().equals(disk.id()));
     }
 
-    /** A volume that a revert has detached stays while a later snapshot needs it. */
+    /**
+     * A volume that a revert has detached stays while a later snapshot needs it. So does the journal with its history.
+     */
     public static @Nullable Rejected needs(StepView turn, Volume volume) {
         for (Snapshot snapshot : turn.snapshots().values()) {
             if (snapshot.stage() != Snapshot.Stage.DELETING
-                    && snapshot.disks().stream().anyMatch(volume::is)) {
+                    && (snapshot.disks().stream().anyMatch(volume::is) || hasHistoryIn(snapshot, volume))) {
                 return reject(
                         Rejected.Code.CONFLICT,
                         "volume",
@@ -79,6 +82,14 @@ public final class SnapshotHolds {
             }
         }
         return null;
+    }
+
+    public static boolean isHistory(StepView turn, Volume volume) {
+        return turn.snapshots().values().stream().anyMatch(snapshot -> hasHistoryIn(snapshot, volume));
+    }
+
+    private static boolean hasHistoryIn(Snapshot snapshot, Volume volume) {
+        return snapshot.history() instanceof ReplicaHistory history && volume.is(history.journal());
     }
 
     /** A copy that loses its snapshot would go on with whatever is written in its place. */

@@ -226,8 +226,8 @@ public enum Message implements Wording {
     REPLICA_SETTLED("The disks of {0} hold a whole point. It may start at this site.", "{0} 的磁盘已处于完整的恢复点，可以在本站点启动。"),
     REPLICA_POINT_LOST(
             WARNING,
-            "The newest point of {0} was given up, because its datastore is full or its journal is damaged.",
-            "由于数据存储已满或日志损坏，已放弃 {0} 的最新恢复点。"),
+            "Some recovery points of {0} were given up, because its datastore is full or its journal is damaged.",
+            "由于数据存储已满或日志损坏，已放弃 {0} 的部分恢复点。"),
     REPLICA_RECOVERED(WARNING, "Replica {0} has become the ordinary VM {1}.", "容灾副本 {0} 已恢复为普通虚拟机 {1}。"),
     REPLICA_SURRENDERED(
             WARNING, "The peer site has recovered {0}, so it is a replica here.", "对端站点已恢复 {0}，因此它在本站点成为容灾副本。"),

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param rank orders the snapshots of a VM, also where a wrong clock has dated one; 0: its date does
  * @param settings of its VM when it was taken; null: an older version took it, or it was found on the storage
  * @param memory of its guest; null: it holds only the disks
+ * @param history null: a revert to it reaches no other instant
  */
 public record Snapshot(
         SnapshotId id,
@@ -40,7 +41,8 @@ public record Snapshot(
         String description,
         long rank,
         @Nullable Settings settings,
-        @Nullable Memory memory) {
+        @Nullable Memory memory,
+        @Nullable ReplicaHistory history) {
     /** Its id follows this in its {@link #tag}. */
     public static final String TAG_PREFIX = "holdfast-";
 
@@ -79,6 +81,7 @@ public record Snapshot(
                 description,
                 0,
                 null,
+                null,
                 null);
     }
 
@@ -108,7 +111,8 @@ public record Snapshot(
                 description,
                 next,
                 settings,
-                memory);
+                memory,
+                history);
     }
 
     /** This snapshot with the settings that its VM has now. */
@@ -128,7 +132,8 @@ public record Snapshot(
                 description,
                 rank,
                 now,
-                memory);
+                memory,
+                history);
     }
 
     /** This snapshot with another word about its memory. */
@@ -147,7 +152,42 @@ public record Snapshot(
                 description,
                 rank,
                 settings,
+                other,
+                history);
+    }
+
+    public Snapshot withHistory(ReplicaHistory other) {
+        return new Snapshot(
+                id,
+                vm,
+                name,
+                disks,
+                takenWallMillis,
+                stage,
+                inRun,
+                frozen,
+                problem,
+                displayName,
+                description,
+                rank,
+                settings,
+                memory,
                 other);
+    }
+
+    /** For a revert to the last point of its history up to this instant; 0: to itself. */
+    public Snapshot upTo(long wallMillis) {
+        return history == null ? this : withHistory(history.wanting(wallMillis));
+    }
+
+    /** Whether {@link #upTo} finds a point. */
+    public boolean reaches(long wallMillis) {
+        return wallMillis == 0 || (history != null && history.firstWallMillis() <= wallMillis);
+    }
+
+    /** Those that a guest has after a revert. */
+    public List<Disk> revertedDisks() {
+        return history == null ? disks : disks.stream().filter(history::has).toList();
     }
 
     /** A guest can go on from it. */
@@ -191,8 +231,18 @@ public record Snapshot(
     /**
      * What a run is to do to the disks of a VM that is off, in place of running its guest. Only a run may write to a
      * VM's disks (safety argument, section 1), so this is one: with a placement, leases and proofs like any other.
+     *
+     * @param history into which a revert goes on; null: it does not
      */
-    public record Work(Stage stage, String tag, List<Disk> disks) {
+    public record Work(
+            Stage stage,
+            String tag,
+            List<Disk> disks,
+            @Nullable ReplicaHistory history) {
+        public Work(Stage stage, String tag, List<Disk> disks) {
+            this(stage, tag, disks, null);
+        }
+
         public Work {
             disks = List.copyOf(disks);
         }
@@ -210,12 +260,15 @@ public record Snapshot(
 
     /** What is to be done for it now. Never to a disk that its VM has no more: that may be another VM's. */
     public Work work(Vm owner) {
-        List<Disk> its = disks.stream()
-                .filter(disk -> owner.disks().stream()
-                        .anyMatch(has -> disk.sameVolume(has)
-                                && !(has.readOnly() && owner.id().equals(vm))))
-                .toList();
-        return new Work(stage, tag(), its);
+        boolean reverts = stage == Stage.REVERTING;
+        List<Disk> its = (reverts ? revertedDisks() : disks)
+                .stream()
+                        .filter(disk -> owner.disks().stream()
+                                .anyMatch(has -> disk.sameVolume(has)
+                                        && !(has.readOnly() && owner.id().equals(vm))))
+                        .toList();
+        return new Work(
+                stage, tag(), its, reverts && history != null && history.wantedWallMillis() != 0 ? history : null);
     }
 
     /** What people call it. */
@@ -239,7 +292,8 @@ public record Snapshot(
                 otherText,
                 rank,
                 settings,
-                memory);
+                memory,
+                history);
     }
 
     /** Begins to be something else. */
@@ -258,7 +312,8 @@ public record Snapshot(
                 description,
                 rank,
                 settings,
-                memory);
+                memory,
+                history);
     }
 
     /** It can be gone back to. */
@@ -277,7 +332,8 @@ public record Snapshot(
                 description,
                 rank,
                 settings,
-                memory);
+                memory,
+                history);
     }
 
     /** It lies in these disks alone. */
@@ -296,7 +352,8 @@ public record Snapshot(
                 description,
                 rank,
                 settings,
-                memory);
+                memory,
+                history);
     }
 
     /** Says why the work on it fails. */
@@ -315,7 +372,8 @@ public record Snapshot(
                 description,
                 rank,
                 settings,
-                memory);
+                memory,
+                history);
     }
 
     /** The work on it broke off. */
@@ -334,7 +392,8 @@ public record Snapshot(
                 description,
                 rank,
                 settings,
-                memory);
+                memory,
+                history);
     }
 
     /** For the VM that takes its volumes over. */
@@ -353,6 +412,7 @@ public record Snapshot(
                 description,
                 rank,
                 settings,
-                memory);
+                memory,
+                history);
     }
 }

@@ -90,6 +90,11 @@ public final class ReplicaRuns {
         Placement live = turn.live(id);
         if (live == null && !vm.part().nextDisks().isEmpty()) {
             turn.put(vm.withDisks(vm.part().nextDisks()).withReplica(vm.part().withNextDisks(List.of())));
+            // A seed has taken the place of an unfinished first copy.
+            vm.disks().stream()
+                    .filter(former -> vm.part().nextDisks().stream()
+                            .anyMatch(next -> next.id().equals(former.id()) && !next.sameVolume(former)))
+                    .forEach(former -> Settling.deleteUnlessUsed(turn, former));
             SharedVolumes.changed(turn);
         } else if (live != null && mustEnd(turn, id)) {
             kill(turn, live.targetOnly());

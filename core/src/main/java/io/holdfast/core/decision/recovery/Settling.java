@@ -10,8 +10,10 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.sites.Settlement;
+import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
+import io.holdfast.core.volumes.ReplicaHistory;
 import io.holdfast.core.volumes.Snapshot;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -55,8 +57,7 @@ public final class Settling {
     /** The disks that the point lacks go in the same step, so that no guest sees two instants. */
     static void done(StepDraft turn, Vm vm, String detail) {
         Settlement told = Settlement.read(detail);
-        String asked = vm.part().asked();
-        if (told == null || !(asked.isEmpty() || asked.equals(told.point().id()))) {
+        if (told == null || !told.answers(vm.part().asked())) {
             failed(turn, vm, Phrase.REPLICA_NO_POINT.asArgument());
             return;
         }
@@ -78,8 +79,40 @@ public final class Settling {
             }
         }
         turn.crashes = turn.crashes.minus(vm.id());
-        deleteJournal(turn, vm);
+        if (!keepsHistory(turn, vm, told, detail)) {
+            deleteJournal(turn, vm);
+        }
         SharedVolumes.changed(turn);
+    }
+
+    /** Gives the journal to the snapshot from which its history leads back. False: there is none. */
+    private static boolean keepsHistory(StepDraft turn, Vm vm, Settlement told, String detail) {
+        Disk journal =
+                vm.disks().stream().filter(Replica::isJournal).findFirst().orElse(null);
+        for (Settlement.Kept kept : told.kept()) {
+            if (journal != null
+                    && turn.snapshots().get(kept.snapshot()) instanceof Snapshot base
+                    && told.history(detail, base, journal) instanceof ReplicaHistory history) {
+                turn.change(new Change.PutSnapshot(base.withHistory(history)));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Nobody can go back to this snapshot any more. */
+    public static void deleteHistory(StepDraft turn, Snapshot snapshot) {
+        if (snapshot.history() instanceof ReplicaHistory history) {
+            deleteUnlessUsed(turn, history.journal());
+        }
+    }
+
+    static void deleteUnlessUsed(StepDraft turn, Disk disk) {
+        turn.volumes().values().stream()
+                .filter(volume -> volume.is(disk)
+                        && turn.vms().values().stream().noneMatch(volume::usedBy)
+                        && SnapshotHolds.needs(turn, volume) == null)
+                .forEach(volume -> turn.put(volume.deleting()));
     }
 
     /** No run of this replica may live. */

@@ -4,6 +4,7 @@ import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
@@ -23,9 +24,11 @@ final class LeftoverSnapshots {
     static void leave(StepDraft turn, VmId vm) {
         for (Snapshot snapshot : turn.snapshots().values()) {
             if (snapshot.vm().equals(vm)) {
+
                 turn.change(new Change.PutSnapshot(snapshot.shelved()
                         .to(Snapshot.Stage.DELETING, false)
                         .brokenOff(Message.WHY_REMOVED.asArgument())));
+                Settling.deleteHistory(turn, snapshot);
             }
         }
     }

@@ -23,6 +23,7 @@ import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Which VMs a plan with two sites has, and what its replicas look like. */
@@ -124,7 +125,11 @@ final class ReplicaRequests {
         if (vm.part().role() != Replica.Role.RECEIVING || journal == null) {
             return HomeRequests.refuse(home, Phrase.PLAN_MOVED);
         }
-        Vm wanted = with(turn, asked, journal)
+        long journalBytes = Stream.concat(asked.disks().stream(), vm.part().nextDisks().stream())
+                .filter(Replica::isJournal)
+                .mapToLong(Disk::sizeBytes)
+                .reduce(journal.sizeBytes(), Math::max);
+        Vm wanted = with(turn, asked, journal.resized(journalBytes))
                 .but()
                 .requested(RequestedState.STOPPED)
                 .ownershipIndex(vm.ownershipIndex())

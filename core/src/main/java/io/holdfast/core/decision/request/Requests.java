@@ -126,7 +126,8 @@ public final class Requests {
             case Request.DeleteSnapshot delete -> SnapshotRequests.delete(turn, delete.snapshot());
             case Request.ForgetSnapshot forget -> SnapshotRequests.forget(turn, forget.snapshot());
             case Request.ForgetLeftover forget -> LeftoverSnapshots.forget(turn, forget);
-            case Request.RevertToSnapshot revert -> SnapshotRequests.revert(turn, revert.snapshot(), revert.settings());
+            case Request.RevertToSnapshot revert ->
+                SnapshotRequests.revert(turn, revert.snapshot(), revert.settings(), revert.beforeMillis());
             case Request.GiveUpRevert giveUp -> SnapshotRequests.giveUp(turn, giveUp.snapshot());
             case Request.DiscardMemory discard -> SnapshotRequests.discardMemory(turn, discard.vm());
             case Request.PutSnapshotPlan put -> SnapshotRequests.plan(turn, put.plan());

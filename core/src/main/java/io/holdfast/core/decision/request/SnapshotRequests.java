@@ -9,6 +9,7 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.DiskWork;
+import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -177,6 +178,7 @@ final class SnapshotRequests {
         Rejected wrong = Rejected.first(busy(turn, vm), start(turn, vm), SnapshotHolds.copied(turn, snapshot));
         if (wrong == null) {
             begin(turn, vm, snapshot, Snapshot.Stage.DELETING);
+            Settling.deleteHistory(turn, snapshot);
         }
         return wrong;
     }
@@ -209,10 +211,13 @@ final class SnapshotRequests {
     }
 
     /** Takes the disks of a VM that is off back to what they were. */
-    static @Nullable Rejected revert(StepDraft turn, SnapshotId id, boolean settings) {
-        Snapshot snapshot = turn.snapshots().get(id);
+    static @Nullable Rejected revert(StepDraft turn, SnapshotId id, boolean settings, long beforeMillis) {
+        Snapshot snapshot = turn.snapshots().get(id) instanceof Snapshot stored ? stored.upTo(beforeMillis) : null;
         Vm vm = snapshot == null ? null : turn.vms().get(snapshot.vm());
         if (snapshot == null || vm == null) {
+            return unknown(id);
+        }
+        if (!snapshot.reaches(beforeMillis)) {
             return unknown(id);
         }
         Placement live = turn.live(vm.id());

@@ -316,7 +316,11 @@ final class VolumeRequests {
                 if (volume.image() && !readOnly) {
                     return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VOLUME_IMAGE, volume.name());
                 }
-                return readOnly ? null : FirmwareRules.ofTemplate(turn, volume);
+                return readOnly
+                        ? null
+                        : Rejected.first(
+                                FirmwareRules.ofTemplate(turn, volume),
+                                SnapshotHolds.isHistory(turn, volume) ? SnapshotHolds.needs(turn, volume) : null);
             }
         }
         return null;
