@@ -2330,6 +2330,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {name: restart, in: query, required: false, description: 'A VM that runs is powered off, reverted and started, in one task. Without this it is refused.', schema: {type: boolean, default: false}}
+        - {name: before, in: query, required: false, description: 'On to the last recovery point up to this time. Refused without `history`.', schema: {type: string, format: date-time}}
         - {name: settings, in: query, required: false, description: 'vCPUs, memory, hardware and network interfaces go back too, when the revert begins. Refused without `holdsSettings`.', schema: {type: boolean, default: false}}
       responses:
         '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/VmSnapshot'}}}}
@@ -3246,6 +3247,33 @@ paths:
       responses:
         '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Task'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/pause:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: pauseReplication
+      x-role: administrator
+      summary: At the primary site, send nothing more. Changed blocks are still tracked.
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/actions/resume:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: resumeReplication
+      x-role: administrator
+      summary: At the primary site, end a pause
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /recovery-plans/{plan}/rpo-history:
+    parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: listRpoHistory
+      x-role: viewer
+      summary: How old the recovery points of a plan were in each hour of the last 92 days, the newest first
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/RpoHour'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /recovery-plans/{plan}/actions/verify:
     parameters: [{name: plan, in: path, required: true, schema: {type: string}}]
     post:
@@ -3365,6 +3393,22 @@ paths:
             example: {hours: 48, days: 14}
       responses:
         '200': {description: Done, content: {application/json: {schema: {$ref: '#/components/schemas/ReplicaRetention'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/actions/seed:
+    parameters: [{name: vm, in: path, required: true, schema: {type: string}}]
+    post:
+      operationId: seedReplica
+      x-role: administrator
+      summary: Fill a replica that has no point yet from a backup of its original. The first copy then sends only what differs.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [repository, backup], properties: {repository: {type: string}, backup: {type: string, description: Its id}}}
+            example: {repository: nas, backup: 6f9619ff-8b86-4d01-b42d-00c04fc964ff}
+      responses:
+        '202': {description: Begun, content: {application/json: {schema: {$ref: '#/components/schemas/Replica'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/points:
     parameters: [{name: vm, in: path, required: true, schema: {type: string}}]
@@ -4254,6 +4298,7 @@ components:
         state: {type: string, enum: [pairing, connected, unreachable]}
         witness: {$ref: '#/components/schemas/SiteWitness'}
         version: {type: string, description: 'Of its Holdfast. Empty: not known'}
+        ownName: {type: string, description: 'What it calls this site. Empty: not known'}
         networks: {type: array, items: {type: string}, description: 'The first 200 of its cluster for replicas, as last heard. Release 0.3.0 tells none'}
         datastores: {type: array, items: {type: string}, description: Likewise}
         heardAt: {type: [string, 'null'], format: date-time}
@@ -4281,6 +4326,8 @@ components:
         site: {type: string, description: 'Of its original. Empty: not known'}
         whole: {type: boolean, description: 'Its disks can start as they are, and it has no other points'}
         points: {type: array, description: 'The known ones, the oldest first', items: {type: string, format: date-time}}
+        allSince: {type: string, format: date-time, description: 'The replica has every point from then on. Absent: it keeps no history'}
+        history: {type: object, description: Only while it has a plan, required: [points, sizeBytes, budgetBytes], properties: {points: {type: integer, description: From allSince on}, sizeBytes: {type: integer, format: int64}, budgetBytes: {type: integer, format: int64}}}
         kept: {type: array, description: 'Those of them that no newer one overwrites', items: {$ref: '#/components/schemas/KeptPoint'}}
         taskId: {type: string, description: Only in the answer to an order}
     KeptPoint:
@@ -4295,6 +4342,24 @@ components:
       properties:
         hours: {type: integer, minimum: 1, maximum: 72, description: Of hourly points}
         days: {type: integer, minimum: 0, maximum: 31, description: Of daily points}
+        minutes: {type: integer, minimum: 0, maximum: 60, description: Of all points}
+        budgetBytes: {type: integer, format: int64, description: 'For the history of each replica. 0: the size of its disks, and 64 GiB at least'}
+    SnapshotHistory:
+      type: object
+      description: The recovery points that a VM had as a replica. A revert with `before` reaches them.
+      required: [allSince, kept]
+      properties:
+        allSince: {type: string, format: date-time, description: It has every point from then until the replication ended}
+        kept: {type: array, description: Their ids are empty, items: {$ref: '#/components/schemas/KeptPoint'}}
+    RpoHour:
+      type: object
+      required: [startAt, rpoSeconds, worstAgeMillis, missedMillis, watchedMillis]
+      properties:
+        startAt: {type: string, format: date-time}
+        rpoSeconds: {type: integer}
+        worstAgeMillis: {type: [integer, 'null'], format: int64, description: 'Of any VM; null: none had a point'}
+        missedMillis: {type: integer, format: int64, description: 'For so long a VM had no point, or one that was older than the RPO'}
+        watchedMillis: {type: integer, format: int64, description: Nothing is known of the rest of the hour}
     ReplicaRecovery:
       type: object
       properties:
@@ -4332,6 +4397,8 @@ components:
         differedAt: {type: [string, 'null'], format: date-time, description: 'When one last found or mended a difference. Earlier points may be wrong'}
         sentBytes: {type: integer, format: int64, description: 'By its present host, since the start of that agent'}
         comparedBytes: {type: integer, format: int64, description: Likewise}
+        linkBytes: {type: integer, format: int64, description: 'What compression has left of sentBytes. Release 0.3.0 tells 0'}
+        allSince: {type: string, format: date-time, description: 'The replica has every point from then on. Absent: it keeps no history'}
         points: {type: array, description: 'The kept ones, the oldest first. A primary site tells only those of a VM that is still a replica, with its newest', items: {type: string, format: date-time}}
         problem: {oneOf: [{$ref: '#/components/schemas/Text'}, {type: 'null'}]}
     PlanRun:
@@ -4367,6 +4434,9 @@ components:
         rpoSeconds: {type: integer, description: 'With a site: an older point raises an alarm; 15 to 86400. Default 60'}
         witness: {type: boolean, description: 'With a site: the guests run only under a site lease, which gives a failover its proof'}
         stayOff: {type: array, items: {type: string}, description: 'With a site: VMs of the groups that a failover does not start. Default: as before'}
+        excludedDisks: {type: array, items: {type: string}, description: 'With a site: VM:DISK for each disk whose data is not sent. Default: as before'}
+        paused: {type: boolean, description: 'With a site: nothing is sent. Default: as before'}
+        ipAddresses: {type: array, items: {type: string}, description: 'With a site: VM:FORMER=NEW for each IP address that changes in a Linux guest. Default: as before'}
         repository: {type: string}
         groups: {type: array, description: 'In the order of their start', items: {type: object, required: [vms], properties: {vms: {type: array, items: {type: string}}}}}
         datastore: {type: string, description: 'Empty: the datastores of the former names'}
@@ -4393,6 +4463,9 @@ components:
         rpoSeconds: {type: integer, description: 'With a site: an older point raises an alarm; 15 to 86400. Default 60'}
         witness: {type: boolean, description: 'With a site: the guests run only under a site lease, which gives a failover its proof'}
         stayOff: {type: array, items: {type: string}, description: 'With a site: VMs of the groups that a failover does not start'}
+        excludedDisks: {type: array, items: {type: string}, description: 'With a site: VM:DISK for each disk whose data is not sent'}
+        paused: {type: boolean, description: 'With a site: nothing is sent'}
+        ipAddresses: {type: array, items: {type: string}, description: 'With a site: VM:FORMER=NEW for each IP address that changes in a Linux guest'}
         replication: {$ref: '#/components/schemas/PlanReplication'}
         lineages: {type: array, description: 'NAME=LINEAGE: which virtual machine each name means', items: {type: string}}
         check:
@@ -4552,6 +4625,7 @@ components:
         stage: {type: string, enum: [creating, ready, reverting, deleting], description: 'Only a `ready` one can be gone back to. While one is `reverting` the VM cannot start.'}
         frozen: {type: boolean, description: The guest's file systems were frozen for it}
         problem: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Text'}], description: Why the last work on it broke off}
+        history: {$ref: '#/components/schemas/SnapshotHistory'}
         holdsSettings: {type: boolean, description: A revert can take the VM's settings back too. Snapshots of older versions hold none}
         holdsMemory: {type: boolean, description: 'A revert to it takes the settings back too, and leaves the VM suspended; with `restart` its guest goes on from that instant'}
         diskChanges: {type: array, items: {$ref: '#/components/schemas/Text'}, description: Each disk that a revert to it would detach or attach now}

@@ -127,6 +127,7 @@ record Features(
                 volumes,
                 readiness,
                 backupRecords,
+                repositories,
                 retention,
                 metrics,
                 audit,

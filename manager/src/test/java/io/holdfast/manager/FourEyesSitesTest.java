@@ -130,7 +130,7 @@ class FourEyesSitesTest {
             assertThat(person.send("PATCH", "/replica-retention", "{\"days\": 6}")
                             .code())
                     .isEqualTo(WAITS);
-            agree("replica retention --hours 24 --days 6");
+            agree("replica retention --hours 24 --days 6 --minutes 60 --budget 0");
 
             String id = person.post(points, "{\"name\": \"patch\"}")
                     .body()

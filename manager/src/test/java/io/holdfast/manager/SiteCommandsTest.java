@@ -38,6 +38,7 @@ class SiteCommandsTest {
         trials.then(typist -> {
             TaskWorld west = typist.peer();
             west.cluster.guestsAnswer();
+            west.agents.replication.historyBytes = 5 << 20;
             typist.cluster.guestsAnswer();
             String east = "{'address': 'http://127.0.0.1:" + typist.manager.manager.restPort() + "'}";
             typist.values.put(
@@ -57,28 +58,39 @@ class SiteCommandsTest {
         trials.awaitVm("web", "running");
         trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
         awaitRole(trials, "primary");
+        trials.type("recovery-plan pause shop", "recovery-plan resume shop");
+        trials.type("recovery-plan resume shop", "shop");
+        trials.type("recovery-plan rpo-history shop", "30 s");
         trials.type("recovery-plan verify shop", "shop");
         trials.type("recovery-plan verify shop web", "shop");
-        trials.type("vm create old --memory 64MiB --disk shared:16MiB", "old");
+        trials.type("vm create old --memory 64MiB --disk shared:16MiB --disk shared:16MiB", "old");
         trials.type("recovery-plan add-vm shop old", "shop");
         trials.await(PLANS, "/items/0/groups/0/vms/1", "old");
         trials.await(PLANS, "/items/0/rpoSeconds", "30");
-        trials.type("recovery-plan set shop --site west --group web,old --stay-off old", "30s", "60s");
+        trials.type(
+                "recovery-plan set shop --site west --group web,old --stay-off old --exclude-disk old:disk1",
+                "30s",
+                "60s");
         trials.type("recovery-plan remove-vm shop old", "old", "west");
-        trials.type("recovery-plan set shop --site west --group web --network Business=x", "shop");
-        trials.type("recovery-plan show shop", "Business=x");
+        trials.type(
+                "recovery-plan set shop --site west --group web --network Business=x --ip web:10.1.0.5=10.2.0.5",
+                "shop");
+        trials.type("recovery-plan show shop", "Business=x", "web:10.1.0.5=10.2.0.5");
         trials.type("recovery-plan set shop --site west --rpo 30s --group web", "shop");
         trials.type("recovery-plan thaw shop --confirm shop", "shop");
         trials.type("recovery-plan confirm-home shop --confirm shop", "shop");
         trials.type("recovery-plan switch-over shop --confirm shop", "RTO", "web");
         awaitRole(trials, "standby");
         trials.type("vm show web", "shop");
-        trials.type("replica retention --days 14", "24", "14");
+        trials.type("replica retention --days 14 --minutes 30 --budget 2GiB", "24", "14", "30", "2 GiB");
         trials.type("replica keep-point web patch", "web", "patch");
-        trials.type("replica list --points", "web", "shop", "west", "patch");
+        trials.type("replica list --points", "web", "shop", "west", "patch", "5 MiB");
+        trials.type("replica seed web 6f9619ff-8b86-4d01-b42d-00c04fc964ff --repository nas", "web")
+                .exits(4);
         trials.type("replica delete-point web patch", "web", "patch");
         trials.type("replica recover web --as copy --start", "web");
         trials.awaitVm("copy", "running");
+        trials.type("snapshot list copy", "--before");
         awaitRole(trials, "standby");
         trials.type("recovery-plan list", "shop", "west", "30");
         trials.type("recovery-plan drill shop --keep 1s", "RTO", "web");

@@ -33,6 +33,12 @@ final class TwinReplication {
     volatile boolean cut;
     /** Why no replica can be settled; empty: all can. */
     volatile String settleFailure = "";
+    /** What each history takes; 0: points are kept as snapshots. */
+    volatile long historyBytes;
+    /** A VM that is off is compared for ever. */
+    volatile boolean comparesWhenOff;
+    /** The last order for each original, by its id. */
+    final Map<String, Sending> sendings = new ConcurrentHashMap<>();
     /** False: as the agents of 0.3.0. */
     volatile boolean knowsRetention = true;
     /** The last order for each replica, by its id. */
@@ -69,6 +75,29 @@ final class TwinReplication {
 
         final Map<String, ReplicaPoint> held = new HashMap<>();
 
+        final List<ReplicaPoint> history = new ArrayList<>();
+
+        Stream<ReplicaPoint> before(String asked) {
+            return history.reversed().stream()
+                    .filter(its -> asked.startsWith("before-")
+                            && its.getCutWallMillis() <= Long.parseLong(asked.substring("before-".length())))
+                    .map(its -> its.toBuilder()
+                            .setTag("holdfast-" + UUID.randomUUID())
+                            .setNumber(1)
+                            .build());
+        }
+
+        String historyDetail() {
+            return history.isEmpty()
+                    ? ""
+                    : " %1$s@%2$d@%3$s history/%1$s/%4$d/%4$d disks/%4$d/%3$s"
+                            .formatted(
+                                    toKeep().getTag(),
+                                    point.getCutWallMillis(),
+                                    String.join(",", disks()),
+                                    history.getFirst().getCutWallMillis());
+        }
+
         void hold(Map<String, String> holds) {
             held.keySet().retainAll(holds.keySet());
             holds.forEach((holder, id) -> held.computeIfAbsent(
@@ -76,6 +105,7 @@ final class TwinReplication {
                     _ -> kept.stream()
                             .filter(its -> its.getId().equals(id))
                             .findFirst()
+                            .or(() -> before(id).findFirst())
                             .map(ReplicaPoint::toBuilder)
                             .orElseGet(this::toKeep)
                             .addHolders(holder)
@@ -123,10 +153,20 @@ final class TwinReplication {
         journal.volume = volume;
         journal.run = run;
         if (run.getWork().getSettle()) {
-            String asked = run.getWork().getPoint();
+            boolean unsent = run.getWork().getPoint().contains("@");
+            if (journal.point.getId().isEmpty()
+                    && (unsent || !run.getWork().getBase().isEmpty())) {
+                journal.point = ReplicaPoint.newBuilder()
+                        .setId("own")
+                        .setDefinition("-")
+                        .addAllDiskIds(journal.disks())
+                        .build();
+            }
+            String asked = unsent ? "" : run.getWork().getPoint();
             ReplicaPoint point = Stream.concat(Stream.of(journal.point), journal.kept.stream())
                     .filter(each -> !each.getId().isEmpty() && (asked.isEmpty() || asked.equals(each.getId())))
                     .findFirst()
+                    .or(() -> journal.before(asked).findFirst())
                     .orElse(null);
             if (point == null || !settleFailure.isEmpty()) {
                 host.end(
@@ -152,7 +192,8 @@ final class TwinReplication {
                                                     kept.getTag(),
                                                     kept.getCutWallMillis(),
                                                     String.join(",", kept.getDiskIdsList())))
-                                    .collect(Collectors.joining()));
+                                    .collect(Collectors.joining())
+                            + journal.historyDetail());
         }
     }
 
@@ -196,6 +237,12 @@ final class TwinReplication {
                         .setPort(7423)
                         .addAllKept(journal.kept)
                         .addAllKept(journal.held.values());
+                if (!journal.history.isEmpty()) {
+                    receiver.getHistoryBuilder()
+                            .setSinceWallMillis(journal.history.getFirst().getCutWallMillis())
+                            .setPoints(journal.history.size())
+                            .setSizeBytes(historyBytes);
+                }
                 if (!journal.point.getId().isEmpty()) {
                     receiver.setPoint(journal.point).setAgeMillis(now.millisSince(journal.cutNanos));
                 }
@@ -203,7 +250,10 @@ final class TwinReplication {
         }
         for (Sending sending : order.getSendingsList()) {
             var sender = status.addSendersBuilder().setVmId(sending.getVmId());
-            if (!cut
+            sendings.put(sending.getVmId(), sending);
+            if (comparesWhenOff && sending.getOff()) {
+                sender.setStage(SenderStatus.Stage.COMPARING);
+            } else if (!cut
                     && sending.getReceiver().matches("10[.0-9]+:7423")
                     && journals.get(sending.getReplicaId()) instanceof Journal journal
                     && takes(journal, sending, order.getLinks(0))
@@ -219,6 +269,9 @@ final class TwinReplication {
                             .setDefinition(sending.getDefinition())
                             .addAllDiskIds(ids(sending.getDisksList()))
                             .build();
+                    if (historyBytes > 0) {
+                        journal.history.add(journal.point);
+                    }
                 }
                 sender.setStage(SenderStatus.Stage.STEADY).setPoint(journal.point);
                 sender.setVerifies(verifies);

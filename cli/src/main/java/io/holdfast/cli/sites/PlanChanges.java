@@ -40,6 +40,12 @@ public record PlanChanges(Holdfast root) {
         return regroup(plan, groups);
     }
 
+    public int pause(String name, boolean paused) {
+        Session session = root.session();
+        session.api().post(ApiClient.path("recovery-plans", name, "actions", paused ? "pause" : "resume"), null);
+        return session.removed(paused ? "replication.paused" : "replication.resumed", name);
+    }
+
     /** The groups keep the name that a VM had when it was added. */
     private static String nameIn(Api.RecoveryPlan plan, String vm) {
         int index = plan.replication().vms().stream()
@@ -118,6 +124,10 @@ public record PlanChanges(Holdfast root) {
                 String.join(",", plan.networks()),
                 "--address",
                 String.join(",", plan.addresses()),
+                "--exclude-disk",
+                String.join(",", plan.excludedDisks()),
+                "--ip",
+                String.join(",", plan.ipAddresses()),
                 "--stay-off",
                 String.join(",", plan.stayOff())));
     }

@@ -8,6 +8,7 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.TimeRange;
 import io.holdfast.cli.command.View;
+import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.tasks.TaskCommands;
@@ -28,7 +29,7 @@ public final class ReplicaCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: list, recover, retention, keep-point or delete-point");
+        throw root.wrong("say what to do: list, recover, seed, retention, keep-point or delete-point");
     }
 
     @Command(name = "list", description = "The replicas at this site, also those without a plan")
@@ -56,7 +57,39 @@ public final class ReplicaCommands implements Runnable {
                 }
             }
             table.print(session.terminal(), session.words().of("none.replicas"));
+            histories(session, answer.items());
         });
+    }
+
+    private static void histories(Session session, List<Api.Replica> replicas) {
+        Table table = session.table("name", "allPointsSince", ">historySize", ">historyBudget");
+        replicas.stream()
+                .filter(Api.Replica::hasAllSince)
+                .forEach(replica -> table.row(
+                        View.value(replica.name()),
+                        View.time(replica.allSince()),
+                        replica.history().exists() ? View.size(replica.history().sizeBytes()) : View.value(""),
+                        replica.history().exists() ? View.size(replica.history().budgetBytes()) : View.value("")));
+        new ReplicationView(session).below(table);
+    }
+
+    @Command(
+            name = "seed",
+            description = "Fills a new replica from a backup, so that the first copy sends only what differs")
+    int seed(
+            @Parameters(paramLabel = "VM") String vm,
+            @Parameters(paramLabel = "BACKUP", description = "The id of a backup of its original") String backup,
+            @Option(names = "--repository", required = true, paramLabel = "NAME", description = "At this site")
+                    String repository) {
+        Session session = root.session();
+        String begun = session.api()
+                .post(
+                        ApiClient.path("vms", vm, "actions", "seed"),
+                        new Api.SeedReplicaRequest()
+                                .repository(repository)
+                                .backup(backup)
+                                .json());
+        return TaskCommands.follow(session, Json.parse(begun, Api.Replica::new).taskId(), null);
     }
 
     @Command(name = "retention", description = "Shows or sets for how long this site keeps the points of its replicas")
@@ -64,9 +97,18 @@ public final class ReplicaCommands implements Runnable {
             @Option(names = "--hours", paramLabel = "N", description = "Of hourly points: 1 to 72") @Nullable
                     Integer hours,
             @Option(names = "--days", paramLabel = "N", description = "Of daily points: 0 to 31") @Nullable
-                    Integer days) {
+                    Integer days,
+            @Option(names = "--minutes", paramLabel = "N", description = "Of all points: 0 to 60") @Nullable
+                    Integer minutes,
+            @Option(
+                            names = "--budget",
+                            paramLabel = "SIZE",
+                            description =
+                                    "For the history of each replica. 0: the size of its disks, and 64GiB at least")
+                    @Nullable
+                    String budget) {
         Session session = root.session();
-        String answer = hours == null && days == null
+        String answer = hours == null && days == null && minutes == null && budget == null
                 ? session.api().get("/replica-retention")
                 : session.api()
                         .patch(
@@ -74,9 +116,20 @@ public final class ReplicaCommands implements Runnable {
                                 new Api.ReplicaRetention()
                                         .hours(hours)
                                         .days(days)
+                                        .minutes(minutes)
+                                        .budgetBytes(
+                                                budget == null ? null : root.size("--budget", budget, Bytes::parse))
                                         .json());
         Api.ReplicaRetention now = Json.parse(answer, Api.ReplicaRetention::new);
-        return session.done(answer, "replica.retention", View.text(now.hours()), View.text(now.days()));
+        return session.done(
+                answer,
+                "replica.retention",
+                View.text(now.hours()),
+                View.text(now.days()),
+                View.text(now.minutes()),
+                now.budgetBytes().orElse(0) == 0
+                        ? session.words().of("replica.usualBudget")
+                        : View.size(now.budgetBytes().orElse(0)).text());
     }
 
     @Command(name = "keep-point", description = "Keeps a point under a name, until it is deleted")

@@ -134,7 +134,18 @@ public record ReplicationView(Session session) {
         table.print(session.terminal(), session.words().of("none.recoveryReports"));
     }
 
-    private void below(Table table) {
+    public void rpoHistory(List<Api.RpoHour> hours) {
+        Table table = session.table("time", ">rpo", ">worstAge", ">missedFor", ">watchedFor");
+        hours.forEach(hour -> table.row(
+                View.time(hour.startAt()),
+                Cell.of(hour.rpoSeconds() + " s"),
+                span(hour.worstAgeMillis()),
+                hour.missedMillis() == 0 ? View.value("") : new Cell(Elapsed.text(hour.missedMillis()), Style.BAD),
+                Cell.of(Elapsed.text(hour.watchedMillis()))));
+        table.print(session.terminal(), session.words().of("none.rpoHistory"));
+    }
+
+    void below(Table table) {
         if (!table.isEmpty()) {
             session.terminal().line("");
             table.print(session.terminal(), "");

@@ -48,7 +48,7 @@ public final class RecoveryPlanCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do: list, show, reports, set, add-vm, remove-vm, remove, verify, drill, switch-over, failover, failback, thaw or confirm-home");
+                "say what to do: list, show, reports, rpo-history, set, add-vm, remove-vm, remove, pause, resume, verify, drill, switch-over, failover, failback, thaw or confirm-home");
     }
 
     @Command(name = "list", description = "All plans, with their last runs")
@@ -110,6 +110,7 @@ public final class RecoveryPlanCommands implements Runnable {
                     .add("datastore", plan.datastore())
                     .add("networks", String.join(", ", plan.networks()))
                     .add("mac", String.join(", ", plan.addresses()))
+                    .add("ipChanges", String.join(", ", plan.ipAddresses()))
                     .add("stayOff", String.join(", ", plan.stayOff()))
                     .add("drillNetwork", plan.drillNetwork())
                     .print();
@@ -134,6 +135,31 @@ public final class RecoveryPlanCommands implements Runnable {
                                 "/recovery-reports", Map.of("plan", name, "limit", String.valueOf(limit)))),
                 Api.ListRecoveryReportsAnswer::new,
                 answer -> new ReplicationView(session).history(answer.items()));
+    }
+
+    @Command(name = "rpo-history", description = "How old its recovery points were, hour by hour")
+    int rpoHistory(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(names = "--all", description = "Of 92 days, and not of the last 24 hours") boolean all) {
+        Session session = root.session();
+        return session.show(
+                session.api().get(ApiClient.path("recovery-plans", name, "rpo-history")),
+                Api.ListRpoHistoryAnswer::new,
+                answer -> new ReplicationView(session)
+                        .rpoHistory(
+                                all
+                                        ? answer.items()
+                                        : answer.items().stream().limit(24).toList()));
+    }
+
+    @Command(name = "pause", description = "Stops sending; changed blocks are still tracked")
+    int pause(@Parameters(paramLabel = "NAME") String name) {
+        return new PlanChanges(root).pause(name, true);
+    }
+
+    @Command(name = "resume", description = "Ends a pause, and sends what has changed meanwhile")
+    int resume(@Parameters(paramLabel = "NAME") String name) {
+        return new PlanChanges(root).pause(name, false);
     }
 
     private static Api.RecoveryPlan require(Session session, String name) {
@@ -242,6 +268,19 @@ public final class RecoveryPlanCommands implements Runnable {
                 paramLabel = "VM",
                 description = "With --site: a failover does not start these VMs")
         List<String> stayOff = new ArrayList<>();
+
+        @Option(
+                names = "--exclude-disk",
+                split = ",",
+                paramLabel = "VM:DISK",
+                description = "With --site: its data is not replicated, such as db1:disk2")
+        List<String> excludedDisks = new ArrayList<>();
+
+        @Option(names = "--ip", paramLabel = "VM:FORMER=NEW", description = "With --site: an IP address that changes")
+        List<String> ips = new ArrayList<>();
+
+        @Option(names = "--paused", description = "With --site: send nothing until resume, such as for a seed")
+        boolean paused;
     }
 
     @Command(
@@ -260,6 +299,9 @@ public final class RecoveryPlanCommands implements Runnable {
         onlyWithSite(replicated, "--rpo", plan.rpo != null);
         onlyWithSite(replicated, "--witness", plan.witness);
         onlyWithSite(replicated, "--stay-off", !plan.stayOff.isEmpty());
+        onlyWithSite(replicated, "--exclude-disk", !plan.excludedDisks.isEmpty());
+        onlyWithSite(replicated, "--paused", plan.paused);
+        onlyWithSite(replicated, "--ip", !plan.ips.isEmpty());
         onlyWithBackups(replicated, "--repository", !repository.repository.isEmpty());
         onlyWithBackups(replicated, "--max-age-hours", plan.maxAgeHours != null);
         Session session = root.session();
@@ -279,7 +321,13 @@ public final class RecoveryPlanCommands implements Runnable {
             if (!plan.stayOff.isEmpty() || !before.stayOff().isEmpty()) {
                 body.stayOff(plan.stayOff);
             }
-            return new PlanChanges(root).store(name, before, body);
+            if (!plan.excludedDisks.isEmpty() || !before.excludedDisks().isEmpty()) {
+                body.excludedDisks(plan.excludedDisks);
+            }
+            if (!plan.ips.isEmpty() || !before.ipAddresses().isEmpty()) {
+                body.ipAddresses(plan.ips);
+            }
+            return new PlanChanges(root).store(name, before, body.paused(Given.flag(plan.paused)));
         } else if (find(session, name).filter(RecoveryPlanCommands::replicates).isPresent()) {
             throw root.wrong("set replaces the whole plan " + name + "; repeat its --site and its other options");
         } else {

@@ -20,7 +20,9 @@ import java.io.IOException;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,7 +71,24 @@ public final class SnapshotCommands implements Runnable {
                         View.yesNo(session, snapshot.holdsMemory()));
             }
             table.print(session.terminal(), session.words().of("none.snapshots"));
+            answer.items().stream()
+                    .filter(its -> its.history().exists())
+                    .forEach(its -> printHistory(session, vm, its));
         });
+    }
+
+    private static void printHistory(Session session, String vm, Api.VmSnapshot snapshot) {
+        session.terminal().line("");
+        session.terminal()
+                .line(session.words()
+                        .of(
+                                "snapshot.history",
+                                snapshot.name(),
+                                View.instant(snapshot.history().allSince()),
+                                vm));
+        Table table = session.table("point", "pointName");
+        snapshot.history().kept().forEach(point -> table.row(View.time(point.at()), View.value(point.name())));
+        table.print(session.terminal(), session.words().of("none.points"));
     }
 
     @Command(
@@ -132,12 +151,37 @@ public final class SnapshotCommands implements Runnable {
                     boolean restart,
             @Option(names = "--settings", description = "vCPUs, memory, hardware and network adapters go back too")
                     boolean settings,
+            @Option(
+                            names = "--before",
+                            paramLabel = "TIME",
+                            description = "For the snapshot of a former replica: its last recovery point up to "
+                                    + TimeRange.FORMS)
+                    @Nullable
+                    String before,
             @Option(names = "--yes", description = "Do not ask before a disk is detached or attached") boolean yes)
             throws IOException {
         Session session = root.session();
         String actions = ApiClient.path("vms", vm, "snapshots", name) + "/actions/";
         if (giveUp) {
             return session.done(session.api().post(actions + "give-up-revert", null), "snapshot.givenUp", vm, name);
+        }
+        String path = ApiClient.query(
+                actions + "revert",
+                new TreeMap<>(Map.of(
+                        "restart",
+                        restart ? "true" : "",
+                        "settings",
+                        settings ? "true" : "",
+                        "before",
+                        before == null
+                                ? ""
+                                : TimeRange.instant(root, "--before", before).toString())));
+        // An older manager would pass over the time.
+        if (before != null
+                && find(session, vm, name)
+                        .filter(its -> !its.history().exists())
+                        .isPresent()) {
+            throw root.wrong("--before is only for a snapshot with recovery points; see holdfast snapshot list " + vm);
         }
         Optional<Dialogue> person = yes || session.json() ? Optional.empty() : Dialogue.here(session.terminal());
         if (settings || person.isPresent()) {
@@ -152,12 +196,11 @@ public final class SnapshotCommands implements Runnable {
             }
         }
         if (restart) {
-            String begun =
-                    session.api().post(actions + "revert?restart=true" + (settings ? "&settings=true" : ""), null);
+            String begun = session.api().post(path, null);
             return TaskCommands.follow(
                     session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
         }
-        String answer = session.api().post(actions + "revert" + (settings ? "?settings=true" : ""), null);
+        String answer = session.api().post(path, null);
         boolean memory = Json.parse(answer, Api.VmSnapshot::new).holdsMemory();
         return whenDone(session, answer, vm, memory ? "snapshot.revertedSuspended" : "snapshot.reverted", name);
     }

@@ -119,6 +119,10 @@ public final class Permissions {
             administrator     POST   /recovery-plans/{plan}/actions/recover                   two
 
             administrator     POST   /recovery-plans/{plan}/actions/switch-over               one
+            viewer            GET    /recovery-plans/{plan}/rpo-history
+            administrator     POST   /recovery-plans/{plan}/actions/pause                     one
+            administrator     POST   /recovery-plans/{plan}/actions/resume                    one
+            administrator     POST   /vms/{vm}/actions/seed                                   one
             operator          POST   /recovery-plans/{plan}/actions/verify                    one
             operator          POST   /recovery-plans/{plan}/actions/test-failover             one
             administrator     POST   /recovery-plans/{plan}/actions/failover                  two

@@ -5,8 +5,7 @@ import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.Fields;
-import java.time.DateTimeException;
-import java.time.Instant;
+import io.holdfast.manager.view.Instants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,12 +103,6 @@ public final class RecoveryPlanJson {
 
     /** The latest instant for the points of a run on replicas; 0: the body names none. */
     public static long before(Fields fields) {
-        try {
-            return fields.has("before")
-                    ? Math.max(1, Instant.parse(fields.text("before")).toEpochMilli())
-                    : 0;
-        } catch (DateTimeException | ArithmeticException wrong) {
-            throw ProblemException.about("before", ProblemText.FIELD_FORM, "before", "2030-01-31T03:00:00+08:00");
-        }
+        return Instants.millis("before", fields.has("before") ? fields.text("before") : null);
     }
 }

@@ -106,6 +106,10 @@ public final class VmDefinition {
         return backup.getEncrypted() ? new VmDefinition(backup, text, keys.create("replica of " + vmId())) : this;
     }
 
+    public boolean hasDisk(String diskId) {
+        return backup.getDisksList().stream().anyMatch(disk -> disk.getDiskId().equals(diskId));
+    }
+
     /** Whether the data of this disk may go only into an encrypted volume. */
     public boolean encrypts(String diskId) {
         return backup.getEncrypted()

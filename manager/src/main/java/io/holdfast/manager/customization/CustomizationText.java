@@ -22,6 +22,12 @@ enum CustomizationText {
             "The guest has none of netplan, ifupdown, NetworkManager and systemd-networkd. Its network adapters are down until it restarts. Set its address by hand.",
             "客户机未使用 netplan、ifupdown、NetworkManager 或 systemd-networkd。其网卡已停用，重启后恢复。请手动设置地址。"),
     NO_ADDRESS("The guest has not taken its address. Set it by hand.", "客户机未能启用指定的地址。请手动设置。"),
+    ADDRESSES_PENDING(
+            "Its IP addresses may not have changed. That needs a running guest whose qemu-guest-agent allows guest-exec. Set them by hand.",
+            "其 IP 地址可能尚未更改。这需要客户机正在运行，且其 qemu-guest-agent 允许 guest-exec。请手动设置。"),
+    ADDRESS_UNKNOWN(
+            "The guest's network settings lack an IP address that the plan names. Set it by hand, and correct the plan.",
+            "客户机的网络配置中没有计划所列的某个 IP 地址。请手动设置，并更正计划。"),
     NOT_GENERALIZED(
             "Windows has ignored the answer file. Run sysprep /generalize /oobe /shutdown in the original, and copy it again.",
             "Windows 未使用应答文件。请在原虚拟机中运行 sysprep /generalize /oobe /shutdown，然后重新复制。"),

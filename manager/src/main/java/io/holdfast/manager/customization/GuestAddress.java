@@ -55,7 +55,7 @@ public record GuestAddress(String address, String gateway, List<String> nameServ
         }
     }
 
-    private static boolean isAddress(String text) {
+    static boolean isAddress(String text) {
         try {
             return text.matches(LITERAL) && !InetAddress.ofLiteral(text).isAnyLocalAddress();
         } catch (IllegalArgumentException none) {

@@ -37,7 +37,7 @@ final class GuestScript {
         return List.of(
                 "/bin/sh",
                 "-c",
-                linux(),
+                text("linux.sh"),
                 "holdfast-customization",
                 vm.id().value(),
                 wanted.hostName(),
@@ -63,10 +63,10 @@ final class GuestScript {
         return why == null ? null : why.of();
     }
 
-    private static String linux() {
-        try (InputStream script = GuestScript.class.getResourceAsStream("linux.sh")) {
+    static String text(String name) {
+        try (InputStream script = GuestScript.class.getResourceAsStream(name)) {
             return new String(
-                    Objects.requireNonNull(script, "linux.sh is missing in the jar")
+                    Objects.requireNonNull(script, name + " is missing in the jar")
                             .readAllBytes(),
                     StandardCharsets.UTF_8);
         } catch (IOException unreadable) {

@@ -29,6 +29,7 @@ import io.holdfast.manager.sites.retention.RetentionSetting;
 import io.holdfast.manager.store.AuditSettings;
 import io.holdfast.manager.store.RequestJson;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.Instants;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Instant;
@@ -137,10 +138,8 @@ public final class Stakes {
             return new Stake(
                     typed(context, words, " --disks").command(), body(context).put("disks", true));
         }
-        if (words != null && operation.endsWith("/actions/revert") && "true".equals(context.queryParam("settings"))) {
-            return new Stake(
-                    typed(context, words, " --settings").command(),
-                    body(context).put("settings", true));
+        if (words != null && operation.endsWith("/actions/revert")) {
+            return revert(context, words);
         }
         return words == null ? withBody(context, named(context, operation)) : typed(context, words, "");
     }
@@ -322,13 +321,33 @@ public final class Stakes {
                 JsonNodeFactory.instance.objectNode().put("options", options));
     }
 
+    private Stake revert(Context context, String words) {
+        var body = body(context);
+        String options = "";
+        if ("true".equals(context.queryParam("settings"))) {
+            body.put("settings", true);
+            options += " --settings";
+        }
+        long beforeMillis = Instants.millis("before", context.queryParam("before"));
+        if (beforeMillis != 0) {
+            body.put("before", beforeMillis);
+            options += " --before " + Instant.ofEpochMilli(beforeMillis);
+        }
+        return new Stake(typed(context, words, options).command(), body);
+    }
+
     private @Nullable Stake retention(Context context) {
         Retention before = retention.get();
         Retention wanted = before.changedBy(Fields.of(context.body()));
         return wanted.keepsLessThan(before)
                 ? new Stake(
-                        "holdfast replica retention --hours " + wanted.hours() + " --days " + wanted.days(),
-                        body(context).put("hours", wanted.hours()).put("days", wanted.days()))
+                        "holdfast replica retention --hours " + wanted.hours() + " --days " + wanted.days()
+                                + " --minutes " + wanted.minutes() + " --budget " + wanted.budgetBytes(),
+                        body(context)
+                                .put("hours", wanted.hours())
+                                .put("days", wanted.days())
+                                .put("minutes", wanted.minutes())
+                                .put("budgetBytes", wanted.budgetBytes()))
                 : null;
     }
 

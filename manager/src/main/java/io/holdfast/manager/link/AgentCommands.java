@@ -16,6 +16,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.Memory;
+import io.holdfast.core.volumes.ReplicaHistory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.Boot;
@@ -333,7 +334,7 @@ public final class AgentCommands {
 
     /** Work on a snapshot as agents know it. */
     public static SnapshotWork work(Snapshot.Work work) {
-        return SnapshotWork.newBuilder()
+        SnapshotWork.Builder told = SnapshotWork.newBuilder()
                 .setAction(
                         switch (work.stage()) {
                             case CREATING, READY -> SnapshotAction.SNAPSHOT_CREATE;
@@ -341,8 +342,13 @@ public final class AgentCommands {
                             case DELETING -> SnapshotAction.SNAPSHOT_DELETE;
                         })
                 .setTag(work.tag())
-                .addAllDisks(work.disks().stream().map(AgentCommands::disk).toList())
-                .build();
+                .addAllDisks(work.disks().stream().map(AgentCommands::disk).toList());
+        if (work.history() instanceof ReplicaHistory history) {
+            told.setAction(SnapshotAction.SNAPSHOT_REWIND)
+                    .setJournal(disk(history.journal()).toBuilder().setReadOnly(true))
+                    .setBeforeWallMillis(history.wantedWallMillis());
+        }
+        return told.build();
     }
 
     /** A disk as agents know it. */

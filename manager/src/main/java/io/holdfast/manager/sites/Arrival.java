@@ -13,6 +13,7 @@ import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.backups.Inheritance;
 import io.holdfast.manager.backups.VmDefinition;
 import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.customization.Readdressing;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.services.CarriedServices;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The end of a switch-over and of a failover, once the proof is stored: takes the home, and starts the VMs. */
 final class Arrival implements PlanRuns.Course {
@@ -33,11 +35,17 @@ final class Arrival implements PlanRuns.Course {
     /** The VMs that this process has given the settings of their points. */
     private final Set<VmId> equipped = new HashSet<>();
 
+    private final Readdressing readdressing;
+    /** By lineage. */
+    private final Map<String, Readdressing.Result> addresses = new HashMap<>();
+
     private long sinceMillis;
 
     Arrival(Sites sites) {
         this.sites = sites;
-        start = new PlanStart(sites.frame());
+        readdressing = new Readdressing(sites.frame());
+        start = new PlanStart(
+                sites.frame(), line -> addresses.get(line.lineage()) instanceof Readdressing.Result its && its.over());
     }
 
     /** @throws ProblemException the core would not take the home now */
@@ -72,6 +80,7 @@ final class Arrival implements PlanRuns.Course {
         if (!plan.home().here() || plan.home().number() > run.home() + 1) {
             return run.ended(SiteText.OVERTAKEN.of());
         }
+        run.lines().forEach(line -> readdress(plan, line));
         PlanRun next = start.step(
                 plan,
                 run.withEach(line -> settled(plan, line)),
@@ -86,7 +95,38 @@ final class Arrival implements PlanRuns.Course {
         boolean settling = next.lines().stream()
                 .anyMatch(
                         line -> !line.failed() && PlanStart.vm(plan.state(), line) instanceof Vm vm && vm.onStandby());
-        return PlanStart.done(next) && !settling ? next.ended(next.problems(PlanRun.Line::failed)) : next;
+        return PlanStart.done(next) && !settling
+                ? next.withEach(this::withAddressWarning).ended(next.problems(PlanRun.Line::failed))
+                : next;
+    }
+
+    private static List<String> ipChanges(Plan plan, String lineage) {
+        return plan.stored().ipChanges(lineage, plan.home().number() - 1);
+    }
+
+    private void readdress(Plan plan, PlanRun.Line line) {
+        if (line.vm() instanceof VmId vm) {
+            addresses.put(line.lineage(), readdressing.step(plan.state(), vm, ipChanges(plan, line.lineage())));
+        }
+    }
+
+    private PlanRun.Line withAddressWarning(PlanRun.Line line) {
+        return addresses.get(line.lineage()) instanceof Readdressing.Result its
+                        && its.warning() instanceof Words why
+                        && !line.failed()
+                ? line.warned(Words.joined(Stream.concat(Stream.of(why), Stream.ofNullable(line.problem()))
+                        .toList()))
+                : line;
+    }
+
+    /** The probes of a service follow its guests. */
+    private static String withNewAddresses(Plan plan, String service) {
+        return plan.entries().stream()
+                .flatMap(entry -> ipChanges(plan, entry.lineage()).stream())
+                .reduce(
+                        service,
+                        (body, pair) -> body.replace(
+                                '"' + pair.replaceFirst("=.*", "\""), pair.replaceFirst(".*=", "\"") + '"'));
     }
 
     private PlanRun.Line settled(Plan plan, PlanRun.Line line) {
@@ -113,12 +153,7 @@ final class Arrival implements PlanRuns.Course {
         }
         Words warning = SiteText.some(equip(plan, vm, point));
         equipped.add(vm.id());
-        return line.warned(warning)
-                .from(new PlanRun.Point(
-                        point.id(),
-                        Math.max(chosen.wallMillis(), point.cutWallMillis()),
-                        chosen.lostMillis(),
-                        chosen.kept()));
+        return line.warned(warning).from(chosen.found(point.id(), point.cutWallMillis()));
     }
 
     /** Gives a VM the settings of its point, its firewall rules and its services. What fails is only a warning. */
@@ -136,7 +171,8 @@ final class Arrival implements PlanRuns.Course {
                     store(
                             plan,
                             warnings,
-                            () -> List.of(new Request.PutService(CarriedServices.read(name, body, plan.members()))));
+                            () -> List.of(new Request.PutService(
+                                    CarriedServices.read(name, withNewAddresses(plan, body), plan.members()))));
                 }
             });
             Inheritance inheritance = new Inheritance(plan.loop().state(), definition, vm, true);

@@ -5,11 +5,13 @@ import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.backup.RecoveryRules;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.manager.backups.VmDefinition;
 import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,6 +59,10 @@ record CopyMaker(Sites sites, Plan plan) {
         List<Vm> originals = new ArrayList<>();
         List<Request> requests = new ArrayList<>();
         held.forEach((line, point) -> {
+            // An older agent would show the guest the snapshot, and not the point.
+            if (point.getNumber() != 0 && sites.sights().withoutRetention(plan.state()) instanceof Words why) {
+                throw SiteText.refusalWith(409, why);
+            }
             Vm replica = Objects.requireNonNull(PlanStart.vm(plan.state(), line));
             Vm then = sites.definitions().find(plan, line.lineage(), point.getDefinition())
                             instanceof VmDefinition definition
@@ -75,7 +81,8 @@ record CopyMaker(Sites sites, Plan plan) {
         String network = plan.settings().drillNetwork();
         Vm copy = DrillCopy.of(
                 then.withDisks(replica.disks().stream()
-                        .filter(disk -> point.getDiskIdsList().contains(disk.id()))
+                        .filter(disk -> point.getDiskIdsList().contains(disk.id())
+                                || (Replica.isJournal(disk) && point.getNumber() != 0))
                         .toList()),
                 point.getTag(),
                 id(run, line),

@@ -13,6 +13,8 @@ import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Task;
+import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
@@ -35,9 +37,14 @@ final class HandOver implements PlanRuns.Course {
     /** Guests must not go down at an hour that nobody expects. */
     private static final long LONGEST_WAIT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
+    /** A full sync of large disks takes hours, and all guests of the plan are down meanwhile. */
+    private static final long LONGEST_SYNC_MILLIS = 60_000;
+
     private final Sites sites;
     private final PlanStart start;
     private final long sinceMillis;
+    /** By VM: when it was first seen to compare its disks after its shutdown. */
+    private final Map<VmId, Long> comparesSinceMillis = new HashMap<>();
 
     HandOver(Sites sites) {
         this.sites = sites;
@@ -95,6 +102,9 @@ final class HandOver implements PlanRuns.Course {
                     SiteText.REPEAT_FAILOVER.of(
                             SiteFailover.unsettled(plan).getFirst().name(), plan.peer()));
         }
+        if (plan.paused()) {
+            return callOff(run, SiteText.PAUSED.of(plan.name()));
+        }
         // A silent peer may be failing over, because a person has seen the guests off. So they stay as they are.
         if (!sites.sights().hears(plan) || !theirs.getReady() || !plan.leavers().isEmpty()) {
             show.accept(Progress.waiting(SiteText.AWAITS_PEER.of(plan.peer())).cancellableIf(true));
@@ -111,6 +121,13 @@ final class HandOver implements PlanRuns.Course {
         for (Plan.Entry entry : plan.entries()) {
             if (!(entry.vm() instanceof Vm vm)) {
                 return callOff(run, SiteText.OF_VM.of(entry.name(), SiteText.VM_GONE.of()));
+            }
+            // A guest that ends during one leaves no list of its changed blocks.
+            if (Stream.of(TaskKind.BACKUP, TaskKind.DISK_EXPORT)
+                    .anyMatch(kind -> sites.frame().tasks().underWay(kind, Task.Subject.of(vm)))) {
+                show.accept(Progress.waiting(SiteText.AWAITS_BACKUP.of(entry.name()))
+                        .cancellableIf(true));
+                return run;
             }
             SenderStatus sender = sites.sights().sender(vm);
             Words problem = PlanView.problem(sites, plan, entry);
@@ -193,8 +210,12 @@ final class HandOver implements PlanRuns.Course {
 
     private PlanRun giveAway(Plan plan, PlanRun run, Consumer<Progress> show) {
         Map<VmId, SiteRequest.Sent> sent = new HashMap<>();
+        Map<VmId, String> points = new HashMap<>();
         for (Plan.Entry entry : plan.entries()) {
             if (entry.vm() instanceof Vm vm) {
+                if (comparesTooLong(vm) && run.lines().stream().anyMatch(PlanRun.Line::wanted)) {
+                    return callOff(run, SiteText.NEEDS_FULL_SYNC.of(entry.name()));
+                }
                 ReplicaPoint point = sites.sights().sender(vm).getPoint();
                 long last = plan.state().placements().get(vm.id()) instanceof Placement ended ? ended.run() : 0;
                 if (!point.getOff()
@@ -210,19 +231,29 @@ final class HandOver implements PlanRuns.Course {
                             .cancellableIf(true));
                     return run;
                 }
-                sent.put(vm.id(), new SiteRequest.Sent(last, point.getId()));
+                points.put(vm.id(), point.getId());
+                sent.put(
+                        vm.id(),
+                        new SiteRequest.Sent(
+                                last, (point.getId() + " " + String.join(" ", plan.excluded(vm))).strip()));
             }
         }
         // The points are stored first, for the peer needs them with the home.
-        PlanRun noted = run.withEach(line -> sent.get(line.vm()) instanceof SiteRequest.Sent its
+        PlanRun noted = run.withEach(line -> points.get(line.vm()) instanceof String its
                         && !(line.point() instanceof PlanRun.Point known
-                                && known.id().equals(its.point()))
-                ? line.from(new PlanRun.Point(its.point(), sites.frame().wallMillis(), 0, List.of()))
+                                && known.id().equals(its))
+                ? line.from(new PlanRun.Point(its, sites.frame().wallMillis(), 0, List.of()))
                 : line);
         if (noted.equals(run)) {
             plan.store(new SiteRequest.GiveAway(plan.id(), run.home(), sent));
         }
         return noted;
+    }
+
+    private boolean comparesTooLong(Vm vm) {
+        long now = sites.frame().wallMillis();
+        return sites.sights().sender(vm).getStage() == SenderStatus.Stage.COMPARING
+                && now - comparesSinceMillis.computeIfAbsent(vm.id(), _ -> now) > LONGEST_SYNC_MILLIS;
     }
 
     private PlanRun awaitStart(Plan plan, PlanRun run, PlanWord peer, Consumer<Progress> show) {

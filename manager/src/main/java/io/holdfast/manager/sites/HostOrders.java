@@ -17,6 +17,7 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.pki.OneTimeTls;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.peers.Pairing;
 import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.sites.retention.Retention;
@@ -119,12 +120,21 @@ final class HostOrders {
         Placement placement = plan.state().placements().get(vm.id());
         if (!vm.onStandby()) {
             Host host = sender(plan.state(), vm, placement);
+            // An older agent would send an empty excluded disk over its original.
+            Words tooOld = host == null
+                            || plan.excluded(vm).isEmpty()
+                            || sites.sights().knowsRetention.getOrDefault(host.id(), false)
+                    ? null
+                    : SiteText.EXCLUDES_NOTHING.of(host.name());
             sites.sights()
                     .trouble(
                             Sights.aboutVm(plan, Lineage.of(vm)),
-                            host == null || !replicates(plan.state(), host) ? SiteText.NO_HOST.of() : null);
+                            host == null || !replicates(plan.state(), host) ? SiteText.NO_HOST.of() : tooOld);
             if (host != null) {
                 Sending.Builder sending = sending(plan, vm, placement);
+                if (plan.paused() || tooOld != null) {
+                    sending.clearReceiver();
+                }
                 sites.verifications()
                         .order(Sights.aboutVm(plan, Lineage.of(vm)))
                         .ifPresent(sending::setVerify);
@@ -139,6 +149,8 @@ final class HostOrders {
                     .setKeepEverySeconds(Math.toIntExact(KEEP_EVERY.toSeconds()))
                     .setKeep(retention.hours())
                     .setKeepDays(retention.days())
+                    .setKeepAllSeconds(60 * retention.minutes())
+                    .setHistoryBudgetBytes(retention.budgetOf(vm))
                     .setEdit(sites.sights().edits.getOrDefault(vm.id(), PointEdit.getDefaultInstance()))
                     .putAllHolds(ReplicaDrills.holds(sites, vm));
         }
@@ -181,6 +193,7 @@ final class HostOrders {
                 .setOff(off)
                 .setBase(off ? vm.part().pointBefore(run + 1) : "")
                 .addAllDisks(vm.disks().stream().map(AgentCommands::disk).toList())
+                .addAllExcludedDiskIds(plan.excluded(vm))
                 .setOwnershipIndex(vm.ownershipIndex())
                 .setPeer(plan.peer())
                 .setHome(plan.home().number())

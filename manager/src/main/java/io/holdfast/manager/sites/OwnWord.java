@@ -33,7 +33,7 @@ record OwnWord(Sites sites, SiteLeases leases, String version, Predicate<String>
         if (!sites.leads()) {
             throw Gate.notLeader(sites.frame().leadership());
         }
-        SiteWord.Builder word = SiteWord.newBuilder().setVersion(version);
+        SiteWord.Builder word = SiteWord.newBuilder().setVersion(version).setYourName(peer.name());
         if (question.hasNames()) {
             return word.setNames(names(peer, question.getNames()));
         }

@@ -133,6 +133,7 @@ record PeerRoutes(Sites sites, WitnessLine witnesses) {
                 .bytesPerSecond(peer.bytesPerSecond())
                 .state(connected ? "connected" : peer.pairing().paired() ? "unreachable" : "pairing")
                 .version(heard == null ? "" : heard.value().getVersion())
+                .ownName(heard == null ? "" : heard.value().getYourName())
                 .networks(names.getNetworksList())
                 .datastores(names.getDatastoresList())
                 .witness(witnesses.view(peer.name()))

@@ -4,6 +4,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.backup.RecoveryPlan;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -47,6 +48,18 @@ record Plan(SitePlan stored, ClusterLoop loop, State state, Home home) {
     /** For the way from the present primary to the standby. */
     RecoveryPlan settings() {
         return stored.settings(home.number());
+    }
+
+    boolean paused() {
+        return stored.pausedHome() == home.number();
+    }
+
+    /** The ids of those of its disks whose data is not sent. */
+    List<String> excluded(Vm vm) {
+        return vm.guestDisks().stream()
+                .map(Disk::id)
+                .filter(stored.excluded(Lineage.of(vm))::contains)
+                .toList();
     }
 
     List<Vm> members() {

@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.backups.ReplicaPlans;
+import io.holdfast.manager.customization.Readdressing;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.problem.ProblemException;
@@ -30,6 +31,7 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +78,9 @@ record PlanEdits(Sites sites, PeerLine line, PlanView view, Predicate<String> is
         int rpoSeconds = fields.has("rpoSeconds") ? fields.within("rpoSeconds", 15, 86_400) : USUAL_RPO_SECONDS;
         boolean witness = fields.flag("witness", false);
         List<String> stayOff = fields.has("stayOff") ? fields.texts("stayOff") : null;
+        List<String> excluded = fields.has("excludedDisks") ? fields.texts("excludedDisks") : null;
+        List<String> ips = fields.has("ipAddresses") ? fields.texts("ipAddresses") : null;
+        Boolean paused = fields.has("paused") ? fields.flag("paused") : null;
         fields.end();
         RecoveryPlanJson.require(
                 stayOff == null || asked.vms().containsAll(stayOff),
@@ -114,7 +119,25 @@ record PlanEdits(Sites sites, PeerLine line, PlanView view, Predicate<String> is
                             false,
                             Map.of(),
                             Map.of(),
-                            stayOff == null ? stillOff(before, way) : stayOff));
+                            stayOff == null ? stillOff(before, way) : stayOff,
+                            excludedDisks(
+                                    peer,
+                                    vms,
+                                    excluded != null
+                                            ? excluded
+                                            : before == null
+                                                    ? List.of()
+                                                    : before.stored().excludedIn(way)),
+                            Objects.requireNonNullElse(paused, before != null && before.paused()) ? home : 0,
+                            ipAddresses(
+                                    peer,
+                                    vms,
+                                    home,
+                                    ips != null
+                                            ? ips
+                                            : before == null
+                                                    ? List.of()
+                                                    : before.stored().ipChangesIn(way, home))));
         });
         Plan stored = PlanRoutes.plan(sites, context);
         warnings.addAll(view.warnings(stored));
@@ -178,6 +201,45 @@ record PlanEdits(Sites sites, PeerLine line, PlanView view, Predicate<String> is
                 : way.vms().stream()
                         .filter(name -> !before.stored().starts(way.lineages().getOrDefault(name, "")))
                         .toList();
+    }
+
+    /** From VM:DISK to LINEAGE:DISK. */
+    private static List<String> excludedDisks(PeerSite peer, Map<String, Vm> vms, List<String> asked) {
+        Map<String, String> possible = new HashMap<>();
+        vms.forEach((name, vm) -> {
+            vm.guestDisks().forEach(disk -> possible.put(name + ":" + disk.id(), Lineage.of(vm) + ":" + disk.id()));
+            if (!asked.isEmpty() && vm.guestDisks().stream().allMatch(disk -> asked.contains(name + ":" + disk.id()))) {
+                throw SiteText.ALL_EXCLUDED.refusal(name);
+            }
+        });
+        List<String> all = asked.stream()
+                .distinct()
+                .map(disk -> Optional.ofNullable(possible.get(disk))
+                        .orElseThrow(() -> SiteText.refusalWith(400, SiteText.NO_SUCH_DISK.of(disk))))
+                .toList();
+        // After a switch-over, such a peer would send its empty disk over the original.
+        if (!all.isEmpty() && peer.pairing().peerTlsKey().isEmpty()) {
+            throw SiteText.EXCLUDES_NOTHING.refusal(peer.name());
+        }
+        return all;
+    }
+
+    /** From VM:FORMER=NEW to the stored form. */
+    private static List<String> ipAddresses(PeerSite peer, Map<String, Vm> vms, long home, List<String> asked) {
+        List<String> all = new ArrayList<>();
+        vms.forEach((name, vm) -> {
+            List<String> pairs = SitePlan.of(name, asked);
+            if (Readdressing.sound(pairs) && !vm.hardware().devices().windows()) {
+                pairs.forEach(pair -> all.add(Lineage.of(vm) + ":" + SitePlan.oriented(pair, home)));
+            }
+        });
+        if (all.size() != asked.size()) {
+            throw SiteText.refusalWith(400, SiteText.IP_FORM.of());
+        }
+        if (!all.isEmpty() && peer.pairing().peerTlsKey().isEmpty()) {
+            throw SiteText.CHANGES_NO_IP.refusal(peer.name());
+        }
+        return all;
     }
 
     private void requireChangeable(Plan plan) {

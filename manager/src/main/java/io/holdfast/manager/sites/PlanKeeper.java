@@ -4,18 +4,22 @@ import io.holdfast.core.Now;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.decision.readiness.PlanRoom;
 import io.holdfast.core.health.Suspicion;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Sentence;
+import io.holdfast.core.volumes.ReplicaHistory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.manager.backups.VmDefinition;
+import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.volumes.VolumesFeature;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,7 @@ final class PlanKeeper {
         sites.records().alone(() -> {
             if (idle(id) instanceof Plan plan) {
                 keepMembers(plan);
+                forgetExclusions(plan);
             }
         });
         if (idle(id) instanceof Plan plan) {
@@ -55,6 +60,16 @@ final class PlanKeeper {
                 plan.entries().forEach(entry -> keepReplica(plan, entry));
                 every(ROOM, Sights.aboutRoom(plan), List.of(plan.members()), () -> requireRoom(sites, plan, true));
             }
+        }
+    }
+
+    /** A failover or a recovery may come before a new disk or journal is made, and its run waits for that. */
+    void makeVolumesOfSettling() {
+        for (ClusterLoop loop : sites.leads() ? sites.frame().clusters().all() : List.<ClusterLoop>of()) {
+            loop.state().stored().replicated().values().stream()
+                    .filter(vm -> vm.part().role() == Replica.Role.SETTLING)
+                    .forEach(vm ->
+                            sites.attempt("settling", () -> ReplicaMaker.makeVolumes(volumes.works(), loop, vm.id())));
         }
     }
 
@@ -104,6 +119,22 @@ final class PlanKeeper {
         }
     }
 
+    /** A later disk may get the id of an excluded one that is gone. */
+    private void forgetExclusions(Plan plan) {
+        List<String> left = new ArrayList<>(plan.stored().excludedDisks());
+        for (Vm vm : plan.home().here() && !left.isEmpty() ? plan.members() : List.<Vm>of()) {
+            plan.stored().excluded(Lineage.of(vm)).stream()
+                    .filter(disk ->
+                            ReplicaShape.disk(vm.atNextStart().disks(), disk).isEmpty())
+                    .forEach(disk -> left.remove(Lineage.of(vm) + ":" + disk));
+        }
+        sites.records()
+                .put(
+                        SiteRecords.PLAN,
+                        plan.id(),
+                        plan.stored().sending(left, plan.stored().pausedHome()));
+    }
+
     private static @Nullable Vm namesake(Plan plan, Plan.Entry entry) {
         return Lineage.member(entry.lineage(), plan.state().vms().values()).orElse(null);
     }
@@ -118,7 +149,12 @@ final class PlanKeeper {
         }
         String subject = Sights.aboutVm(plan, entry.lineage());
         List<Object> inputs = entry.vm() instanceof Vm vm
-                ? List.of(digest, plan.settings(), vm.id(), ReplicaMaker.disksOfPoints(sites, vm))
+                ? List.of(
+                        digest,
+                        plan.settings(),
+                        vm.id(),
+                        ReplicaMaker.disksOfPoints(sites, vm),
+                        ReplicaMaker.journalBytes(sites, plan, sites.sights().receiver(vm)))
                 : List.of(digest, plan.settings());
         every(sites.sights().trouble(subject) == null ? Duration.ofHours(1) : AFTER_REFUSAL, subject, inputs, () -> {
             if (!(sites.definitions().find(plan, entry.lineage(), digest) instanceof VmDefinition definition
@@ -187,7 +223,13 @@ final class PlanKeeper {
                 .collect(Collectors.toSet());
 
         plan.state().snapshots().values().stream()
-                .filter(snapshot -> tags.contains(snapshot.tag())
+                .filter(snapshot -> tags.contains(
+                                snapshot.history() instanceof ReplicaHistory history
+                                        ? history.settledOn()
+                                        : snapshot.tag())
+                        && !(snapshot.history() instanceof ReplicaHistory its
+                                && its.kept().stream()
+                                        .anyMatch(point -> !point.name().isEmpty()))
                         && snapshot.stage() == Snapshot.Stage.READY
                         && plan.live(snapshot.vm()))
                 .forEach(snapshot -> volumes.snapshots()
@@ -228,6 +270,7 @@ final class PlanKeeper {
             receivers.stream()
                     .flatMap(status -> Stream.concat(Stream.of(status.getPoint()), status.getKeptList().stream()))
                     .forEach(point -> digests.add(point.getDefinition()));
+            receivers.forEach(status -> digests.addAll(status.getHistory().getDefinitionsList()));
             sites.definitions().keepOnly(digests, members.stream().map(Vm::id).collect(Collectors.toSet()));
         }
     }

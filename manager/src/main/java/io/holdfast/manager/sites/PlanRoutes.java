@@ -20,13 +20,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The orders that verify a plan, or move it between its sites. */
+/** The orders that verify or pause a plan, or move it between its sites. */
 record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
     static final String ACTIONS = "/recovery-plans/{plan}/actions/";
 
     List<Route> routes() {
         return List.of(
                 Route.post(ACTIONS + "verify", this::verify),
+                Route.post(ACTIONS + "pause", context -> sites.records().alone(() -> pause(context, true))),
+                Route.post(ACTIONS + "resume", context -> sites.records().alone(() -> pause(context, false))),
                 Route.post(ACTIONS + "switch-over", this::switchOver),
                 Route.post(ACTIONS + "failover", this::failover),
                 Route.post(ACTIONS + "confirm-home", this::confirmHome));
@@ -46,6 +48,39 @@ record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
         return plan;
     }
 
+    private void pause(Context context, boolean paused) {
+        Plan plan = plan(sites, context);
+        Fields.of(context.body()).end();
+        requirePrimary(plan);
+        if (paused && sites.records().moving(plan.id()) != null) {
+            throw SiteText.BUSY.refusal(plan.name());
+        }
+        sites.records()
+                .put(
+                        SiteRecords.PLAN,
+                        plan.id(),
+                        plan.stored()
+                                .sending(
+                                        plan.stored().excludedDisks(),
+                                        paused ? plan.home().number() : 0));
+        context.status(204);
+    }
+
+    private static void requirePrimary(Plan plan) {
+        if (!plan.home().here()) {
+            throw SiteText.AT_PRIMARY.refusal(plan.name(), plan.peer());
+        }
+        if (!plan.mayAct()) {
+            throw SiteText.OLD_DATABASE.refusal();
+        }
+    }
+
+    private static void requireUnpaused(Plan plan) {
+        if (plan.paused()) {
+            throw SiteText.PAUSED.refusal(plan.name());
+        }
+    }
+
     private void verify(Context context) {
         if (sites.frame().writes().replayed(context)) {
             return;
@@ -54,12 +89,8 @@ record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
         Fields fields = Fields.of(context.body());
         List<String> names = fields.texts("vms");
         fields.end();
-        if (!plan.home().here()) {
-            throw SiteText.AT_PRIMARY.refusal(plan.name(), plan.peer());
-        }
-        if (!plan.mayAct()) {
-            throw SiteText.OLD_DATABASE.refusal();
-        }
+        requirePrimary(plan);
+        requireUnpaused(plan);
         List<Plan.Entry> entries = plan.entries();
         for (String name : names) {
             if (entries.stream().noneMatch(entry -> entry.name().equals(name))) {
@@ -95,6 +126,7 @@ record PlanRoutes(Sites sites, PlanRuns runs, SiteLeases leases) {
                 || sites.sights().word(plan).getHome() != plan.home().number()) {
             throw SiteText.UNHEARD.refusal(plan.peer());
         }
+        requireUnpaused(plan);
         begin(context, plan, PlanRun.Kind.SWITCH_OVER, TaskKind.SITE_SWITCH_OVER);
     }
 

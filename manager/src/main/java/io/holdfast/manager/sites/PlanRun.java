@@ -1,6 +1,7 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.problem.Words;
@@ -57,9 +58,22 @@ public record PlanRun(
      *
      * @param id empty: the newest
      * @param lostMillis -1: not known
-     * @param kept the tags of the points without a name, which may be deleted when the retention is over
+     * @param kept the tags of the points without a name, which may be deleted when the retention is over. This point's
+     *     own id stands for the snapshot with the history
      */
-    public record Point(String id, long wallMillis, long lostMillis, List<String> kept) {}
+    public record Point(String id, long wallMillis, long lostMillis, List<String> kept) {
+        /** Its id names only an instant, up to which the replica's history gives its last point. */
+        boolean byInstant() {
+            return id.startsWith(Replica.BEFORE);
+        }
+
+        /** With what its host has found for it. */
+        Point found(String itsId, long cutWallMillis) {
+            return byInstant()
+                    ? new Point(itsId, cutWallMillis, Math.max(0, lostMillis + wallMillis - cutWallMillis), kept)
+                    : new Point(itsId, Math.max(wallMillis, cutWallMillis), lostMillis, kept);
+        }
+    }
 
     /**
      * One VM.

@@ -22,6 +22,7 @@ import io.holdfast.manager.view.VmView;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,15 @@ final class PlanStart {
     /** A new leader hears its hosts late, so its limits begin anew. */
     private final long sinceMillis;
 
+    /** Says whether a guest's answer counts yet. */
+    private final Predicate<PlanRun.Line> ready;
+
     PlanStart(Frame frame) {
+        this(frame, _ -> true);
+    }
+
+    PlanStart(Frame frame, Predicate<PlanRun.Line> ready) {
+        this.ready = ready;
         this.frame = frame;
         sinceMillis = frame.wallMillis();
     }
@@ -117,7 +126,7 @@ final class PlanStart {
         return line.at(
                 line.askedMillis(),
                 line.startedMillis() == 0 ? now : line.startedMillis(),
-                answers(state, vm) ? now : 0);
+                ready.test(line) && answers(state, vm) ? now : 0);
     }
 
     /** By the probes of its services. Without one, by its guest agent. */

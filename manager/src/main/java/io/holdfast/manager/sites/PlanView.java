@@ -32,6 +32,9 @@ record PlanView(Sites sites, SiteLeases leases) {
                 .rpoSeconds(plan.stored().rpoSeconds())
                 .witness(plan.stored().witness())
                 .stayOff(plan.stored().stayOff())
+                .excludedDisks(plan.stored().excludedIn(plan.settings()))
+                .paused(plan.paused())
+                .ipAddresses(plan.stored().ipChangesIn(plan.settings(), home.number()))
                 .lastRun(null)
                 .replication(new Api.PlanReplication()
                         .role(home.here() ? "primary" : "standby")
@@ -82,6 +85,7 @@ record PlanView(Sites sites, SiteLeases leases) {
         Sights sights = sites.sights();
         return Stream.of(
                         ofPeer(sights, plan),
+                        plan.paused() ? SiteText.PAUSED.of(plan.name()) : null,
                         sights.trouble(plan.id()),
                         !plan.home().here()
                                         && sights.withoutRetention(plan.state()) instanceof Words why
@@ -103,6 +107,10 @@ record PlanView(Sites sites, SiteLeases leases) {
         List<String> unused = PlanCheck.unusedMappings(plan.settings(), plan.members());
         if (plan.home().here() && !unused.isEmpty()) {
             warnings.add(CheckText.UNUSED_MAPPING.of(CheckText.some(unused)));
+        }
+        List<String> excluded = plan.stored().excludedIn(plan.settings());
+        if (!excluded.isEmpty()) {
+            warnings.add(CheckText.EXCLUDED.of(CheckText.some(excluded)));
         }
         // The primary must not choose a folder of the standby: that would decide who has rights there, and use its
         // quota.
@@ -153,6 +161,8 @@ record PlanView(Sites sites, SiteLeases leases) {
                 .verifiedAt(Texts.instant(verified.wallMillis()))
                 .differedAt(Texts.instant(verified.difference().wallMillis()))
                 .sentBytes(sender.getSentBytes())
+                .linkBytes(sender.getLinkBytes())
+                .allSince(ReplicaPoints.allSince(sites, vm))
                 .comparedBytes(sender.getComparedBytes())
                 .points(vm == null ? List.of() : points(plan, vm))
                 .problem(problem(sites, plan, entry) instanceof Words why ? why.text() : null);
@@ -161,7 +171,7 @@ record PlanView(Sites sites, SiteLeases leases) {
     private List<String> points(Plan plan, Vm vm) {
         Stream<Long> instants = plan.home().here()
                 ? new ReplicaPoints(sites, plan).noted(vm).stream().map(PlanRun.Point::wallMillis)
-                : sites.sights().receiver(vm).getKeptList().stream().map(ReplicaPoint::getCutWallMillis);
+                : Sights.kept(sites.sights().receiver(vm)).stream().map(ReplicaPoint::getCutWallMillis);
         return instants.flatMap(millis -> Stream.ofNullable(Texts.instant(millis)))
                 .toList();
     }

@@ -111,8 +111,9 @@ final class ReplicaDrill implements PlanRuns.Course {
             return PlanRun.Line.of(entry, true, null).givenUp(SiteText.NO_POINT.of(entry.name()));
         }
         // The newest has another id by the time that its receiver is asked.
-        boolean kept = sites.sights().receiver(vm).getKeptList().stream()
-                .anyMatch(its -> its.getId().equals(point.id()));
+        boolean kept = point.byInstant()
+                || sites.sights().receiver(vm).getKeptList().stream()
+                        .anyMatch(its -> its.getId().equals(point.id()));
         int rpoSeconds = plan.stored().rpoSeconds();
         boolean behind = sites.sights().point(plan, vm) instanceof Sights.Point newest
                 && newest.ageMillis() > 1000L * rpoSeconds;
@@ -148,11 +149,7 @@ final class ReplicaDrill implements PlanRuns.Course {
         }
         return run.withEach(line -> {
                     if (held.get(line) instanceof ReplicaPoint kept && line.point() instanceof PlanRun.Point chosen) {
-                        PlanRun.Point point = new PlanRun.Point(
-                                kept.getId(),
-                                Math.max(chosen.wallMillis(), kept.getCutWallMillis()),
-                                chosen.lostMillis(),
-                                List.of());
+                        PlanRun.Point point = chosen.found(kept.getId(), kept.getCutWallMillis());
                         return new PlanRun.Line(
                                 line.name(),
                                 line.lineage(),

@@ -2,6 +2,7 @@ package io.holdfast.manager.sites;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
+import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.DatastoreId;
@@ -15,8 +16,10 @@ import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.backups.VmDefinition;
 import io.holdfast.manager.commit.Commits;
+import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.sites.retention.Retention;
 import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.volumes.VolumeWorks;
 import io.holdfast.protocol.agent.ReceiverStatus;
@@ -96,12 +99,31 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
             }
         }
         store(added.stream(), new SiteRequest.Reshape(shape.vm().withDisks(disks)));
-        disks.addAll(vm.disks());
-        plan.loop().state().volumes().values().stream()
-                .filter(volume -> volume.stage() == Volume.Stage.CREATING
-                        && volume.source() == null
-                        && disks.stream().anyMatch(volume::is))
-                .forEach(this::make);
+        makeVolumes(works, plan.loop(), vm.id());
+        growJournal(vm);
+    }
+
+    /** The least that its journal is to have; 0: it keeps no history. */
+    static long journalBytes(Sites sites, Plan plan, ReceiverStatus status) {
+        return status.hasHistory() || sites.sights().keepsHistories(plan.state())
+                ? Retention.journalBytes(status.getHistory())
+                : 0;
+    }
+
+    /** Not before the receiver has opened it, for a change of the disks drops the base of a former primary. */
+    private void growJournal(Vm before) {
+        ReceiverStatus status = sites.sights().receiver(before);
+        long bytes = journalBytes(sites, plan, status);
+        if (status.getPort() != 0 && plan.loop().state().vms().get(before.id()) instanceof Vm vm) {
+            List<Disk> present =
+                    vm.part().nextDisks().isEmpty() ? vm.disks() : vm.part().nextDisks();
+            List<Disk> wanted = present.stream()
+                    .map(disk -> Replica.isJournal(disk) && disk.sizeBytes() < bytes ? disk.resized(bytes) : disk)
+                    .toList();
+            if (!wanted.equals(present)) {
+                store(Stream.empty(), new SiteRequest.Reshape(vm.withDisks(wanted)));
+            }
+        }
     }
 
     /** @throws ProblemException the replica was made while this disk, or the whole VM, was plain */
@@ -120,7 +142,7 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
                 ? vm.disks().stream().map(Disk::id)
                 : Stream.concat(Stream.of(status.getPoint()), status.getKeptList().stream())
                         .flatMap(point -> point.getDiskIdsList().stream());
-        return ids.collect(Collectors.toSet());
+        return Stream.concat(ids, status.getHistory().getDiskIdsList().stream()).collect(Collectors.toSet());
     }
 
     /**
@@ -153,7 +175,13 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
                 .filter(disk -> !disk.readOnly())
                 .findFirst()
                 .orElse(vm.disks().getFirst());
-        return volume(vm, Replica.JOURNAL, beside.datastore(), Replica.journalBytes(vm.disks()))
+        return volume(
+                        vm,
+                        Replica.JOURNAL,
+                        beside.datastore(),
+                        Math.max(
+                                Replica.journalBytes(vm.disks()),
+                                journalBytes(sites, plan, ReceiverStatus.getDefaultInstance())))
                 .encryptedWith(vm.keyId());
     }
 
@@ -178,8 +206,18 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
                         .toList());
     }
 
-    private void make(Volume volume) {
-        SnapshotWorks.Store store = SnapshotWorks.Store.unasked(plan.loop());
-        store.carryOut("FinishVolume", works.make(store, plan.loop(), volume, Map.of()));
+    /** Those of its volumes that are stored, but not made yet. */
+    static void makeVolumes(VolumeWorks works, ClusterLoop loop, VmId replica) {
+        SnapshotWorks.Store store = SnapshotWorks.Store.unasked(loop);
+        State state = loop.state();
+        for (Volume volume : state.volumes().values()) {
+            if (volume.stage() == Volume.Stage.CREATING
+                    && volume.source() == null
+                    && state.vms().get(replica) instanceof Vm vm
+                    && vm.onStandby()
+                    && (volume.usedBy(vm) || vm.part().nextDisks().stream().anyMatch(volume::is))) {
+                store.carryOut("FinishVolume", works.make(store, loop, volume, Map.of()));
+            }
+        }
     }
 }

@@ -1,18 +1,23 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.core.decision.request.ReplicaGuard;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.protocol.agent.ReceiverStatus;
+import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.peersite.SiteWord;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -194,7 +199,21 @@ public final class ReplicaPoints {
                 : 0;
         long lostMillis = Math.max(0, newest.ageMillis() - silentMillis);
         PlanRun.Point last = new PlanRun.Point(newest.id(), newest.wallMillis(), lostMillis, List.of());
-        Stream<PlanRun.Point> hourly = sites.sights().receiver(vm).getKeptList().stream()
+        ReceiverStatus status = sites.sights().receiver(vm);
+        List<ReplicaPoint> older = new ArrayList<>(Sights.kept(status));
+        if (status.hasHistory()) {
+            // The first of the recent points stands for them all.
+            long since = status.getHistory().getSinceWallMillis();
+            older.add(
+                    (int) older.stream()
+                            .takeWhile(kept -> kept.getCutWallMillis() < since)
+                            .count(),
+                    ReplicaPoint.newBuilder()
+                            .setId(Replica.BEFORE + since)
+                            .setCutWallMillis(since)
+                            .build());
+        }
+        Stream<PlanRun.Point> hourly = older.stream()
                 .map(kept -> new PlanRun.Point(
                         kept.getId(),
                         kept.getCutWallMillis(),
@@ -223,9 +242,47 @@ public final class ReplicaPoints {
 
     static PlanRun.@Nullable Point lastUpTo(List<PlanRun.Point> points, long typedMillis) {
         long wallMillis = meant(points, typedMillis);
+        // A kept point is taken by its id, so that no later one can claim its time.
+        boolean kept = points.reversed().stream().skip(1).anyMatch(point -> point.wallMillis() == wallMillis);
+        if (!kept && allSince(points) instanceof PlanRun.Point first && first.wallMillis() <= wallMillis) {
+            PlanRun.Point last = points.getLast();
+            long at = Math.min(wallMillis, last.wallMillis());
+            return new PlanRun.Point(
+                    Replica.BEFORE + wallMillis, at, last.lostMillis() + last.wallMillis() - at, List.of());
+        }
         return points.reversed().stream()
                 .filter(point -> point.wallMillis() <= wallMillis)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** From this one on, the replica has every point; null: it keeps no history. */
+    static PlanRun.@Nullable Point allSince(List<PlanRun.Point> points) {
+        return points.stream().filter(PlanRun.Point::byInstant).findFirst().orElse(null);
+    }
+
+    static @Nullable String allSince(Sites sites, @Nullable Vm vm) {
+        return vm != null && allSince(known(sites, vm)) instanceof PlanRun.Point first
+                ? Texts.instant(first.wallMillis())
+                : null;
+    }
+
+    /** Asks for the newest point. A former primary that has got none yet takes the snapshot with its unsent writes. */
+    static String newestOrUnsent(Sites sites, Vm vm) {
+        return !known(sites, vm).isEmpty()
+                ? ""
+                : sites.frame().clusters().states().stream()
+                        .flatMap(state -> state.snapshots().values().stream())
+                        .filter(its -> its.vm().equals(vm.id())
+                                && its.stage() == Snapshot.Stage.READY
+                                && its.name().startsWith("unsent-"))
+                        .max(Snapshot.IN_ORDER)
+                        .map(unsent -> unsent.tag() + "@" + unsent.takenWallMillis() + "@"
+                                + vm.disks().stream()
+                                        .filter(disk -> disk.readOnly()
+                                                || unsent.disks().stream().anyMatch(disk::sameVolume))
+                                        .map(Disk::id)
+                                        .collect(Collectors.joining(",")))
+                        .orElse("");
     }
 }

@@ -224,7 +224,7 @@ final class ReplicaRecovery {
         long upTo = ReplicaPoints.meant(ReplicaPoints.known(sites, vm), order.beforeMillis());
         if (order.beforeMillis() == 0
                 || (vm.part().settled() instanceof Replica.Point its && its.cutWallMillis() <= upTo)) {
-            return "";
+            return ReplicaPoints.newestOrUnsent(sites, vm);
         }
         if (ReplicaPoints.lastUpTo(ReplicaPoints.known(sites, vm), upTo) instanceof PlanRun.Point point) {
             return point.id();

@@ -5,6 +5,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.decision.request.ReplicaGuard;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.http.Answers;
@@ -14,10 +15,13 @@ import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.retention.Retention;
+import io.holdfast.manager.sites.seeds.ReplicaSeeds;
 import io.holdfast.manager.tasks.Progress;
+import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.volumes.VolumeTask;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.ReceiverStatus;
@@ -43,12 +47,15 @@ final class ReplicaRoutes {
     private final Sites sites;
     private final Map<String, Progress> shown = new ConcurrentHashMap<>();
 
-    private ReplicaRoutes(Sites sites) {
+    private final ReplicaSeeds seeds;
+
+    private ReplicaRoutes(Sites sites, ReplicaSeeds seeds) {
+        this.seeds = seeds;
         this.sites = sites;
     }
 
-    static void add(Sites sites, Reports reports) {
-        ReplicaRoutes routes = new ReplicaRoutes(sites);
+    static void add(Sites sites, Reports reports, ReplicaSeeds seeds) {
+        ReplicaRoutes routes = new ReplicaRoutes(sites, seeds);
         Tasks tasks = sites.frame().tasks();
         Jobs<String> jobs = sites.frame().workers().jobs("replica-recovery");
         tasks.follow(
@@ -68,6 +75,7 @@ final class ReplicaRoutes {
                 .serve(List.of(
                         Route.get("/replicas", routes::list),
                         Route.post(RECOVER, routes::order),
+                        Route.post("/vms/{vm}/actions/seed", routes::seed),
                         Route.post("/vms/{vm}/points", routes::namePoint),
                         Route.delete("/vms/{vm}/points/{point}", routes::deletePoint),
                         Route.get("/replica-retention", routes::retention),
@@ -92,15 +100,26 @@ final class ReplicaRoutes {
     }
 
     private Api.Replica view(Vm vm) {
+        ReceiverStatus status = sites.sights().receiver(vm);
         return new Api.Replica()
+                .allSince(ReplicaPoints.allSince(sites, vm))
+                .history(
+                        status.hasHistory()
+                                ? new Api.Replica.History()
+                                        .points(status.getHistory().getPoints())
+                                        .sizeBytes(status.getHistory().getSizeBytes())
+                                        .budgetBytes(sites.retention().get().budgetOf(vm))
+                                : null)
                 .id(vm.id().value())
                 .name(vm.name())
                 .plan(sites.plan(vm.part().plan()) instanceof Plan plan ? plan.name() : "")
                 .site(ReplicaRecovery.peer(sites, vm))
-                .whole(!ReplicaGuard.torn(vm))
+                .whole(!ReplicaGuard.torn(vm)
+                        || !ReplicaPoints.newestOrUnsent(sites, vm).isEmpty())
                 .kept(kept(vm))
                 .points(ReplicaPoints.known(sites, vm).stream()
                         .flatMap(point -> Stream.ofNullable(Texts.instant(point.wallMillis())))
+                        .distinct()
                         .toList());
     }
 
@@ -108,8 +127,9 @@ final class ReplicaRoutes {
         ReceiverStatus status = sites.sights().receiver(vm);
         Map<String, String> names = ReplicaPoints.names(sites, vm);
         return status.getPort() != 0
-                ? status.getKeptList().stream().map(ReplicaRoutes::pointView).toList()
+                ? Sights.kept(status).stream().map(ReplicaRoutes::pointView).toList()
                 : ReplicaPoints.known(sites, vm).stream()
+                        .filter(point -> !point.byInstant())
                         .map(point -> new Api.KeptPoint()
                                 .id(point.id())
                                 .at(Texts.instant(point.wallMillis()))
@@ -126,7 +146,13 @@ final class ReplicaRoutes {
 
     private void retention(Context context) {
         Retention now = sites.retention().get();
-        Answers.json(context, new Api.ReplicaRetention().hours(now.hours()).days(now.days()));
+        Answers.json(
+                context,
+                new Api.ReplicaRetention()
+                        .hours(now.hours())
+                        .days(now.days())
+                        .minutes(now.minutes())
+                        .budgetBytes(now.budgetBytes()));
     }
 
     private void changeRetention(Context context) {
@@ -161,7 +187,7 @@ final class ReplicaRoutes {
 
     private static Optional<ReplicaPoint> find(
             ReceiverStatus status, Function<ReplicaPoint, String> field, String value) {
-        return status.getKeptList().stream()
+        return Sights.kept(status).stream()
                 .filter(point -> field.apply(point).equals(value))
                 .findFirst();
     }
@@ -204,7 +230,9 @@ final class ReplicaRoutes {
         ReplicaPoint point = find(status, ReplicaPoint::getId, context.pathParam("point"))
                 .orElseThrow(() -> SiteText.refusalWith(404, SiteText.POINT_UNKNOWN.of(vm.name())));
         boolean newest = point.getId().equals(status.getPoint().getId());
-        if (point.getHoldersCount() > 0 || (newest && point.getName().isEmpty())) {
+        boolean held = status.getKeptList().stream()
+                .anyMatch(its -> its.getId().equals(point.getId()) && its.getHoldersCount() > 0);
+        if (held || (newest && point.getName().isEmpty())) {
             throw SiteText.POINT_IN_USE.refusal(vm.name());
         }
         var _ = carryOut(
@@ -263,5 +291,56 @@ final class ReplicaRoutes {
                         found.loop(),
                         WriteRequest.of("RecoverReplica", _ -> List.of(), _ -> answer)
                                 .begins(_ -> order.task(vm)));
+    }
+
+    private void seed(Context context) {
+        if (sites.frame().writes().replayed(context)) {
+            return;
+        }
+        Directory.Found<Vm> found = sites.frame().directory().vm(context.pathParam("vm"));
+        Vm vm = awaitsSeed(found.loop().state(), found.thing()) ? found.thing() : receiving(context);
+        Plan plan = Optional.ofNullable(sites.plan(vm.part().plan()))
+                .orElseThrow(() -> SiteText.NOT_RECEIVING.refusal(vm.name()));
+        Fields fields = Fields.of(context.body());
+        String repository = fields.text("repository");
+        String backup = fields.text("backup");
+        fields.end();
+        requireBlank(plan.state(), vm);
+        Map<String, Volume> volumes = seeds.volumes(plan.state(), vm, plan.excluded(vm), repository, backup);
+        if (volumes.isEmpty()) {
+            throw SiteText.OTHER_BACKUP.refusal(vm.name());
+        }
+        Answer answer = new Answer(202, view(vm).toString());
+        List<Volume> made = List.copyOf(volumes.values());
+        sites.frame()
+                .writes()
+                .submit(
+                        context,
+                        plan.loop(),
+                        WriteRequest.of(
+                                        "SeedReplica",
+                                        state -> {
+                                            requireBlank(state, vm);
+                                            return ReplicaSeeds.requests(vm, volumes);
+                                        },
+                                        _ -> answer)
+                                .begins(_ -> VolumeTask.of(
+                                        TaskKind.RESTORE, Task.Subject.of(made.getFirst()), repository, made)));
+    }
+
+    /** No receiver runs meanwhile that could tell of its points. */
+    private static boolean awaitsSeed(State state, Vm vm) {
+        return vm.onStandby()
+                && vm.part().role() == Replica.Role.RECEIVING
+                && state.volumes().values().stream().anyMatch(volume -> volume.restore() != null && volume.usedBy(vm));
+    }
+
+    /** A seed deletes its volumes. A former primary may have no point, but has its unsent writes in a snapshot. */
+    private void requireBlank(State state, Vm vm) {
+        if (sites.sights().receiver(vm).hasPoint()
+                || state.snapshots().values().stream()
+                        .anyMatch(snapshot -> snapshot.vm().equals(vm.id()))) {
+            throw SiteText.NEEDS_NO_SEED.refusal(vm.name());
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.manager.sites;
 
+import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.inventory.Vm;
@@ -9,11 +10,14 @@ import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.text.Message;
+import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.peers.PeerSite;
+import io.holdfast.manager.sites.rpo.RpoHistory;
 import io.holdfast.manager.status.Metrics;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.work.StandingAlarms;
+import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,6 +35,7 @@ final class RpoWatch {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Sites sites;
+    private final RpoHistory history;
     private final StandingAlarms missed;
     private final StandingAlarms troubled;
     private final StandingAlarms orphaned;
@@ -40,6 +45,7 @@ final class RpoWatch {
 
     RpoWatch(Sites sites) {
         this.sites = sites;
+        history = new RpoHistory(sites.frame());
         orphaned = sites.frame().alarms().standing();
         doubled = sites.frame().alarms().standing();
         missed = sites.frame().alarms().standing();
@@ -67,6 +73,32 @@ final class RpoWatch {
                 troubled.raise(Message.ALARM_REPLICATION, plan.name(), List.of(plan.name(), why.asArgument()));
             }
         }
+    }
+
+    void addToHistory() {
+        history.add(
+                sites.leads() ? sites.plans().stream().map(this::sample).toList() : List.of(),
+                sites.frame().wallMillis());
+    }
+
+    private RpoHistory.Sample sample(Plan plan) {
+        long age = plan.members().stream()
+                .flatMap(vm -> Stream.ofNullable(sites.sights().point(plan, vm)))
+                .mapToLong(Sights.Point::ageMillis)
+                .max()
+                .orElse(-1);
+        return new RpoHistory.Sample(
+                plan.id(),
+                plan.stored().rpoSeconds(),
+                age,
+                plan.entries().stream().allMatch(entry -> PlanView.behind(sites, plan, entry) == null));
+    }
+
+    void showHistory(Context context) {
+        Answers.json(
+                context,
+                new Api.ListRpoHistoryAnswer()
+                        .items(history.of(PlanRoutes.plan(sites, context).id())));
     }
 
     private void lookAtOrphans() {

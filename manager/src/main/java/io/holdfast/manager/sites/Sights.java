@@ -15,6 +15,7 @@ import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.peersite.SiteWord;
 import io.holdfast.protocol.peersite.VmWord;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -154,6 +155,22 @@ final class Sights {
                 .orElse(null);
     }
 
+    /** An agent of 0.3.0 can't open a journal that has a history, so each host must have told. */
+    boolean keepsHistories(State state) {
+        return withoutRetention(state) == null
+                && knowsRetention.keySet().containsAll(state.hosts().keySet());
+    }
+
+    /** One for each id, without those that only a test failover has asked for from the history. */
+    static List<ReplicaPoint> kept(ReceiverStatus status) {
+        Map<String, ReplicaPoint> all = new LinkedHashMap<>();
+        status.getKeptList().stream()
+                .filter(point -> point.getNumber() == 0 || point.getHoldersCount() == 0)
+                .forEach(point ->
+                        all.merge(point.getId(), point, (first, second) -> second.getNumber() != 0 ? second : first));
+        return List.copyOf(all.values());
+    }
+
     /** Empty unless it is fresh. */
     SenderStatus sender(Vm vm) {
         return senders.get(key(vm)) instanceof Seen<SenderStatus> seen && fresh(seen)
@@ -232,7 +249,9 @@ final class Sights {
         if (!vm.part().problem().isEmpty()) {
             return Words.ofArgument(vm.part().problem());
         }
-        return SiteText.heard(
-                vm.onStandby() ? receiver(vm).getProblem() : sender(vm).getProblem());
+        return plan.paused() && !vm.onStandby()
+                ? null
+                : SiteText.heard(
+                        vm.onStandby() ? receiver(vm).getProblem() : sender(vm).getProblem());
     }
 }

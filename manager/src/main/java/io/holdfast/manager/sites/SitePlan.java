@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param services as {@link PlanSettings} has them; only the standby keeps them
  * @param definitions the digest of each VM's settings, by its lineage; only the standby keeps them
  * @param stayOff the names, as in the groups, of the VMs that a failover does not start
+ * @param excludedDisks each is LINEAGE:DISK
+ * @param pausedHome the number of the home whose replication is paused, so that a failover ends the pause; 0: none
+ * @param ipAddresses as {@link PlanSettings} has them
  */
 public record SitePlan(
         String id,
@@ -31,14 +34,89 @@ public record SitePlan(
         boolean ending,
         Map<String, String> services,
         Map<String, String> definitions,
-        List<String> stayOff) {
+        List<String> stayOff,
+        List<String> excludedDisks,
+        long pausedHome,
+        List<String> ipAddresses) {
 
     RecoveryPlan settings(long home) {
         return home % 2 == 1 ? odd : even;
     }
 
     SitePlan ended() {
-        return new SitePlan(id, peer, cluster, odd, even, rpoSeconds, witness, true, services, definitions, stayOff);
+        return new SitePlan(
+                id,
+                peer,
+                cluster,
+                odd,
+                even,
+                rpoSeconds,
+                witness,
+                true,
+                services,
+                definitions,
+                stayOff,
+                excludedDisks,
+                pausedHome,
+                ipAddresses);
+    }
+
+    SitePlan sending(List<String> excluded, long paused) {
+        return new SitePlan(
+                id,
+                peer,
+                cluster,
+                odd,
+                even,
+                rpoSeconds,
+                witness,
+                ending,
+                services,
+                definitions,
+                stayOff,
+                List.copyOf(excluded),
+                paused,
+                ipAddresses);
+    }
+
+    /** The ids of this VM's excluded disks. */
+    List<String> excluded(String lineage) {
+        return of(lineage, excludedDisks);
+    }
+
+    /** FORMER=NEW, for this VM's way from this home. */
+    List<String> ipChanges(String lineage, long home) {
+        return of(lineage, ipAddresses).stream()
+                .map(pair -> oriented(pair, home))
+                .toList();
+    }
+
+    /** As VM:FORMER=NEW, by the names in these groups. */
+    List<String> ipChangesIn(RecoveryPlan way, long home) {
+        return way.vms().stream()
+                .flatMap(name -> ipChanges(way.lineages().getOrDefault(name, ""), home).stream()
+                        .map(pair -> name + ":" + pair))
+                .toList();
+    }
+
+    static String oriented(String pair, long home) {
+        return home % 2 == 1 ? pair : pair.replaceFirst("(.*)=(.*)", "$2=$1");
+    }
+
+    /** The rest of those that begin with this word and a colon. */
+    static List<String> of(String word, List<String> all) {
+        return all.stream()
+                .filter(each -> each.startsWith(word + ":"))
+                .map(each -> each.substring(word.length() + 1))
+                .toList();
+    }
+
+    /** As VM:DISK, by the names in these groups. */
+    List<String> excludedIn(RecoveryPlan way) {
+        return way.vms().stream()
+                .flatMap(name ->
+                        excluded(way.lineages().getOrDefault(name, "")).stream().map(disk -> name + ":" + disk))
+                .toList();
     }
 
     boolean starts(String lineage) {
@@ -61,7 +139,10 @@ public record SitePlan(
                         ending,
                         services,
                         definitions,
-                        stayOff.stream().filter(rest.vms()::contains).toList());
+                        stayOff.stream().filter(rest.vms()::contains).toList(),
+                        excludedDisks,
+                        pausedHome,
+                        ipAddresses);
     }
 
     /** @param former the way back as it was, whose datastore and drill network stay; null: there was none */
@@ -93,7 +174,10 @@ public record SitePlan(
                 .setEven(RecoveryPlanJson.write(even).toString())
                 .setRpoSeconds(rpoSeconds)
                 .setWitness(witness)
-                .setEnding(ending);
+                .setEnding(ending)
+                .addAllExcludedDisks(excludedDisks)
+                .setPausedHome(pausedHome)
+                .addAllIpAddresses(ipAddresses);
     }
 
     /** @throws ProblemException the word holds no plan */
@@ -115,6 +199,9 @@ public record SitePlan(
                 false,
                 new TreeMap<>(its.getServicesMap()),
                 definitions,
-                odd.has("stayOff") ? odd.texts("stayOff") : List.of());
+                odd.has("stayOff") ? odd.texts("stayOff") : List.of(),
+                List.copyOf(its.getExcludedDisksList()),
+                its.getPausedHome(),
+                List.copyOf(its.getIpAddressesList()));
     }
 }

@@ -225,6 +225,36 @@ enum SiteText {
     UNKNOWN_LEASE(
             "Guests still run under a site lease without a plan. End it first: holdfast recovery-plan thaw {0} --confirm {0}",
             "仍有客户机在不属于任何计划的站点租约下运行。请先结束它：holdfast recovery-plan thaw {0} --confirm {0}"),
+    PAUSED(
+            "Replication is paused, so the recovery points age. Resume it at the primary site: holdfast recovery-plan resume {0}",
+            "复制已暂停，恢复点将越来越旧。请在主站点继续复制：holdfast recovery-plan resume {0}"),
+    NO_SUCH_DISK(
+            "The plan has no disk {0}. Name it as VM:DISK, such as db1:disk1; holdfast vm show lists the disks.",
+            "计划中没有磁盘 {0}。请按“虚拟机:磁盘”填写，例如 db1:disk1；holdfast vm show 可列出磁盘。"),
+    IP_FORM(
+            "Write each change of an IP address as VM:HERE=THERE, such as db1:10.1.0.5=10.2.0.5. The VM must be in the plan and run Linux, and may name each address only once.",
+            "请将每项 IP 地址变更写成“虚拟机:本站点地址=对端地址”，例如 db1:10.1.0.5=10.2.0.5。该虚拟机必须在计划中且运行 Linux，每个地址只能出现一次。"),
+    CHANGES_NO_IP(
+            "{0} is too old to change IP addresses. Upgrade it, or leave them out.",
+            "{0} 版本过旧，无法更改 IP 地址。请升级，或去掉这些变更。"),
+    ALL_EXCLUDED(
+            "All disks of {0} would be excluded. Keep one, or take the VM out of the plan.",
+            "{0} 的所有磁盘都将被排除。请至少保留一块，或将该虚拟机移出计划。"),
+    EXCLUDES_NOTHING(
+            "{0} does not answer, or is too old to exclude disks. Upgrade it, or exclude none.",
+            "{0} 没有应答，或版本过旧而无法排除磁盘。请升级，或不排除任何磁盘。"),
+    NEEDS_NO_SEED(
+            "The replica {0} already has a recovery point or a snapshot, so it needs no seed.",
+            "容灾副本 {0} 已有恢复点或快照，无需再用备份初始化。"),
+    OTHER_BACKUP(
+            "That backup is not of the original of {0}, or only one of the two is encrypted. Choose another backup.",
+            "该备份不属于 {0} 的原虚拟机，或两者中只有一个已加密。请选择其他备份。"),
+    NEEDS_FULL_SYNC(
+            "{0} needs a full sync after its shutdown, so the VMs stay at this site. Try again when the RPO is met. If it recurs, shut that VM down first.",
+            "{0} 关机后需要全量同步，因此虚拟机留在本站点。请在满足 RPO 后重试。如再次出现，请先关闭该虚拟机。"),
+    AWAITS_BACKUP(
+            "Waiting until the backup or disk export of {0} has ended. Cancel its task to go on now",
+            "正在等待 {0} 的备份或磁盘导出结束。取消该任务即可立即继续"),
     MORE("{0} more", "另有 {0} 项"),
     AWAITS_PEER("Waiting for the peer site {0}", "正在等待对端站点 {0}"),
     AWAITS_WORD(

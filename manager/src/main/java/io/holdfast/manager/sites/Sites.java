@@ -65,7 +65,7 @@ record Sites(
         records.current();
         Map<String, Member> all = new HashMap<>();
         for (Plan plan : plans()) {
-            boolean held = plan.state().stored().old() || records.moving(plan.id()) != null;
+            boolean held = plan.state().stored().old() || plan.paused() || records.moving(plan.id()) != null;
             for (Plan.Entry entry : plan.entries()) {
                 if (entry.vm() instanceof Vm vm) {
                     String key = Sights.aboutVm(plan, entry.lineage());

@@ -3,10 +3,12 @@ package io.holdfast.manager.sites;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.ReplicaPlans;
+import io.holdfast.manager.backups.RepositoryClient;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.sites.retention.RetentionSetting;
+import io.holdfast.manager.sites.seeds.ReplicaSeeds;
 import io.holdfast.manager.sites.verification.Verifications;
 import io.holdfast.manager.status.Metrics;
 import io.holdfast.manager.tasks.TaskKind;
@@ -32,6 +34,7 @@ public final class SitesFeature {
             VolumesFeature volumes,
             ReadinessDesk readiness,
             BackupRecords backups,
+            RepositoryClient repositories,
             RetentionSetting retention,
             Metrics metrics,
             AuditTrail audit,
@@ -71,7 +74,8 @@ public final class SitesFeature {
         PlanRoutes orders = new PlanRoutes(sites, runs, leases);
         frame.serve(orders.routes());
         ReplicaDrills.add(orders, readiness);
-        ReplicaRoutes.add(sites, reports);
+        ReplicaRoutes.add(sites, reports, new ReplicaSeeds(repositories, backups));
+        frame.serve(List.of(Route.get("/recovery-plans/{plan}/rpo-history", watch::showHistory)));
         frame.serve(List.of(Route.get(PeerLine.PATH, context -> line.answer(context, word))));
         return new PlanEdits(sites, line, new PlanView(sites, leases), isBackupPlan);
     }
@@ -98,6 +102,8 @@ public final class SitesFeature {
             watch.look(plans);
             orders.give();
         });
+        workers.every("replica-volumes", PAUSE, keeper::makeVolumesOfSettling);
+        workers.every("rpo-history", PAUSE, watch::addToHistory);
         workers.every("replica-verification", PAUSE, () -> {
             if (sites.leads()) {
                 sites.verifications().step(sites.members());

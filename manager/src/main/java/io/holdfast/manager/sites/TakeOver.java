@@ -12,6 +12,7 @@ import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.peersite.SwitchOverWord;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The standby's half of a switch-over: sees that it has room, and waits for the home. */
@@ -104,6 +105,13 @@ final class TakeOver implements PlanRuns.Course {
         return PlanRun.Line.of(
                 entry,
                 theirs.getWanted(),
-                theirs.getPoint().isEmpty() ? null : new PlanRun.Point(theirs.getPoint(), 0, 0, kept));
+                theirs.getPoint().isEmpty()
+                        ? null
+                        : new PlanRun.Point(
+                                theirs.getPoint(),
+                                0,
+                                0,
+                                Stream.concat(kept.stream(), Stream.of(theirs.getPoint()))
+                                        .toList()));
     }
 }

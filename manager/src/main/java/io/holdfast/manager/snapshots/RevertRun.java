@@ -57,6 +57,7 @@ final class RevertRun {
      * @param warning of admission control, as an argument; empty: none
      */
     record Order(Request.RevertToSnapshot revert, long run, Stage stage, String warning) {
+        /** Of release 0.3.0, which had no instant. */
         private static final int REFERENCES = 5;
 
         static Order begun(Request.RevertToSnapshot revert, State state, VmId vm) {
@@ -66,11 +67,13 @@ final class RevertRun {
         /** Null: the task is no revert with a restart. */
         static @Nullable Order of(Task task) {
             List<String> said = task.references();
-            return task.kind() != TaskKind.REVERT || said.size() != REFERENCES
+            return task.kind() != TaskKind.REVERT || said.size() < REFERENCES
                     ? null
                     : new Order(
                             new Request.RevertToSnapshot(
-                                    new SnapshotId(said.get(0)), Boolean.parseBoolean(said.get(1))),
+                                    new SnapshotId(said.get(0)),
+                                    Boolean.parseBoolean(said.get(1)),
+                                    said.size() > REFERENCES ? Long.parseLong(said.getLast()) : 0),
                             Long.parseLong(said.get(2)),
                             Stage.valueOf(said.get(3)),
                             said.get(4));
@@ -82,7 +85,8 @@ final class RevertRun {
                     String.valueOf(revert.settings()),
                     String.valueOf(run),
                     stage.name(),
-                    warning);
+                    warning,
+                    String.valueOf(revert.beforeMillis()));
         }
 
         Order at(Stage next, String warned) {

@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.volumes.Memory;
+import io.holdfast.core.volumes.ReplicaHistory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
@@ -33,6 +34,7 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.view.Instants;
 import io.holdfast.manager.volumes.FirmwareVolumes;
 import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.work.Workers;
@@ -303,7 +305,9 @@ public final class SnapshotRoutes {
         SnapshotId id = found.thing().id();
         boolean restart = Boolean.TRUE.equals(Page.flag(context, "restart"));
         boolean memory = found.thing().holdsMemory();
-        var revert = new Request.RevertToSnapshot(id, Boolean.TRUE.equals(Page.flag(context, "settings")) || memory);
+        long beforeMillis = before(context, found.thing());
+        var revert = new Request.RevertToSnapshot(
+                id, Boolean.TRUE.equals(Page.flag(context, "settings")) || memory, beforeMillis);
         State seen = found.loop().state();
         if (revert.settings()
                 && seen.vms().get(found.thing().vm()) instanceof Vm now
@@ -312,7 +316,7 @@ public final class SnapshotRoutes {
             throw ProblemException.of(AccessProblem.ROLE_FOR_REVERT, now.name());
         }
         List<Api.Text> warnings = seen.vms().get(found.thing().vm()) instanceof Vm vm
-                ? SnapshotView.diskChanges(seen, new Revert(vm, found.thing()))
+                ? SnapshotView.diskChanges(seen, new Revert(vm, found.thing().upTo(beforeMillis)))
                 : List.of();
         Function<State, Answer> begun = state -> new Answer(
                 202,
@@ -336,6 +340,19 @@ public final class SnapshotRoutes {
                 found.loop(),
                 WriteRequest.of("RevertToSnapshot", _ -> List.of(revert), begun)
                         .begins(state -> SnapshotTask.of(TaskKind.REVERT, state, found.thing())));
+    }
+
+    private static long before(Context context, Snapshot snapshot) {
+        long typed = Instants.millis("before", context.queryParam("before"));
+        long meant = typed != 0 && snapshot.history() instanceof ReplicaHistory history ? history.meant(typed) : typed;
+        if (!snapshot.reaches(meant)) {
+            throw ProblemException.refused(
+                    "snapshot-no-point",
+                    "Snapshot " + snapshot.name()
+                            + " has no recovery point up to that time. Choose a time from holdfast snapshot list VM, or leave it out.",
+                    "快照 " + snapshot.name() + " 在该时刻之前没有恢复点。请从 holdfast snapshot list VM 中选择时刻，或不指定时刻。");
+        }
+        return meant;
     }
 
     private void giveUpRevert(Context context) {

@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.snapshots.Revert;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.volumes.ReplicaHistory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.manager.problem.HardwareProblem;
@@ -52,8 +53,20 @@ public final class SnapshotView {
                 .frozen(snapshot.frozen())
                 .holdsSettings(snapshot.settings() != null)
                 .holdsMemory(snapshot.holdsMemory())
-                .diskChanges(diskChanges(state, new Revert(owner, snapshot)))
+                .diskChanges(diskChanges(state, new Revert(owner, snapshot.upTo(0))))
+                .history(snapshot.history() instanceof ReplicaHistory history ? history(history) : null)
                 .problem(problem);
+    }
+
+    private static Api.SnapshotHistory history(ReplicaHistory history) {
+        return new Api.SnapshotHistory()
+                .allSince(Texts.instant(history.allSinceWallMillis()))
+                .kept(history.kept().stream()
+                        .map(kept -> new Api.KeptPoint()
+                                .id("")
+                                .at(Texts.instant(kept.wallMillis()))
+                                .name(kept.name()))
+                        .toList());
     }
 
     /** Which disks would go and come, a sentence for each. */

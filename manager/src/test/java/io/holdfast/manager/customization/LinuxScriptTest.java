@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,8 @@ class LinuxScriptTest {
                         "--mount",
                         "--net",
                         "--uts",
+                        "--pid",
+                        "--fork",
                         "sh",
                         "-c",
                         MACHINE,
@@ -104,5 +107,28 @@ class LinuxScriptTest {
                 .startsWith("exit 12\n")
                 .contains("eth0")
                 .doesNotContain(",UP");
+    }
+
+    @Test
+    void onlyWholeAddressesChangeAndTheGuestRestartsOnce() throws IOException, InterruptedException {
+        String settings =
+                "auto eth0\niface eth0 inet static\n address %s\n netmask 255.255.255.0\n gateway %s\n# 192.0.2.19 %<s %<s\n";
+        for (String hook : List.of("pre-up", "up")) {
+            Files.createDirectories(root.resolve("etc/network/if-" + hook + ".d"));
+        }
+        Path file = Files.writeString(
+                root.resolve("etc/network/interfaces"), settings.formatted("192.0.2.1", "192.0.2.126"));
+        Files.writeString(root.resolve("readdress.sh"), GuestScript.text("readdress.sh"));
+        // This system has no init, so its restart is played.
+        String said = run("""
+        reboot() { rm /run/holdfast-readdressed; ip address flush dev eth0; SHELL=/bin/sh ifup eth0; }
+        change() { (. /readdress.sh) && echo "exit 0" || echo "exit $?"; }
+        change 192.0.2.1=198.51.100.1 192.0.2.126=198.51.100.9
+        change 192.0.2.1=198.51.100.1
+        change 192.0.2.77=198.51.100.77""");
+        assertThat(said)
+                .startsWith("exit 10\nexit 0\nexit 13\n")
+                .contains("inet 198.51.100.1/24", "default via 198.51.100.9");
+        assertThat(file).hasContent(settings.formatted("198.51.100.1", "198.51.100.9"));
     }
 }

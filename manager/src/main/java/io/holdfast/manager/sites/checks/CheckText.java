@@ -27,6 +27,8 @@ public enum CheckText {
     UNUSED_MAPPING(
             "These mappings match no network adapter of the plan: {0}. Correct or remove them.",
             "以下映射与计划中的任何网卡都不匹配：{0}。请更正或删除。"),
+    EXCLUDED(
+            "The data of these disks is not replicated, not even by a switch-over: {0}.", "以下磁盘的数据不会被复制，计划切换时也不会：{0}。"),
     NO_FOLDER(
             "Folders are not replicated, so no folder role reaches these VMs after a failover: {0}. Put each replica into a folder at the standby site: holdfast vm set VM --folder PATH",
             "文件夹不会被复制，故障切换后文件夹上的角色将无法管理这些虚拟机：{0}。请在备站点将各容灾副本放入文件夹：holdfast vm set VM --folder PATH");

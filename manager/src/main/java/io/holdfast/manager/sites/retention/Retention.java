@@ -1,31 +1,70 @@
 package io.holdfast.manager.sites.retention;
 
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.Replica;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.protocol.agent.HistoryStatus;
 import java.time.Duration;
 
-/** So many hourly and daily points of each replica stay. */
-public record Retention(int hours, int days) {
-    static final Retention DEFAULT = new Retention(24, 0);
+/**
+ * So many hourly and daily points of each replica stay, and all points of so many minutes.
+ *
+ * @param budgetBytes for the history of each replica; 0: by the size of its disks
+ */
+public record Retention(int hours, int days, int minutes, long budgetBytes) {
+    static final Retention DEFAULT = new Retention(24, 0, 60, 0);
 
     /** The limits bound the journal's record, and the status that lists the points of all replicas of a host. */
     public static final int MOST_NAMED = 10;
 
     private static final int MOST_HOURS = 72;
     private static final int MOST_DAYS = 31;
+    private static final int MOST_MINUTES = 60;
+    private static final long SMALLEST_BUDGET_BYTES = 1L << 20;
+    private static final long SMALLEST_USUAL_BUDGET_BYTES = 64L << 30;
+    /** Half of what a journal can number. */
+    private static final long LARGEST_BUDGET_BYTES = 8L << 40;
 
     public Retention changedBy(Fields fields) {
         Retention next = new Retention(
                 fields.has("hours") ? fields.within("hours", 1, MOST_HOURS) : hours,
-                fields.has("days") ? fields.within("days", 0, MOST_DAYS) : days);
+                fields.has("days") ? fields.within("days", 0, MOST_DAYS) : days,
+                fields.has("minutes") ? fields.within("minutes", 0, MOST_MINUTES) : minutes,
+                fields.number("budgetBytes", budgetBytes));
         fields.end();
+        RecoveryPlanJson.require(
+                next.budgetBytes == 0
+                        || (next.budgetBytes >= SMALLEST_BUDGET_BYTES && next.budgetBytes <= LARGEST_BUDGET_BYTES),
+                "budgetBytes",
+                "0, 1 MiB – 8 TiB");
         return next;
     }
 
     public boolean keepsLessThan(Retention other) {
-        return hours < other.hours || days < other.days;
+        return hours < other.hours || days < other.days || minutes < other.minutes;
     }
 
     public Duration longest() {
         return Duration.ofHours(Math.max(hours, Duration.ofDays(days).toHours()));
+    }
+
+    public long budgetOf(Vm replica) {
+        return budgetBytes != 0
+                ? budgetBytes
+                : Math.clamp(
+                        replica.guestDisks().stream().mapToLong(Disk::sizeBytes).sum(),
+                        SMALLEST_USUAL_BUDGET_BYTES,
+                        LARGEST_BUDGET_BYTES);
+    }
+
+    /**
+     * The size of a journal with this history. Half stays free, in which a failover to an early point keeps the later
+     * ones.
+     */
+    public static long journalBytes(HistoryStatus history) {
+        long used = Math.clamp(Math.max(history.getSizeBytes(), history.getPeakBytes()), 1, LARGEST_BUDGET_BYTES - 1);
+        return Replica.JOURNAL_BYTES + Math.max(Replica.JOURNAL_BYTES, 4 * Long.highestOneBit(used));
     }
 }
