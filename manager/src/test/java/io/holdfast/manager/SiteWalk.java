@@ -1,0 +1,255 @@
+package io.holdfast.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** One random history of two sites. Afterwards an administrator does only what refusals, tasks and alarms advise. */
+final class SiteWalk {
+    static final String PLAN = "/recovery-plans/shop";
+
+    private static final String WITHOUT_PROOF = ", 'withoutProof': true";
+    private static final int STEPS = 14;
+    private static final int ROUNDS_OF_ADVICE = 12;
+
+    private final TwoSites sites;
+    private final TwinReplication hosts;
+    private final Random random;
+    private final List<String> log;
+    private final List<SiteWalkDesk> desks = new ArrayList<>();
+    private final List<String> vms = new ArrayList<>();
+    private final Set<String> deleted = new HashSet<>();
+    /** Those whose failover was ordered again. */
+    private final Set<String> repeated = new HashSet<>();
+    /** A person has vouched for the other site without looking, or has restored a database. */
+    private boolean vouched;
+
+    SiteWalk(TwoSites sites, long seed, List<String> log) {
+        this.sites = sites;
+        this.log = log;
+        random = new Random(new SplittableRandom(seed).nextLong());
+        hosts = sites.a.agents.replication;
+        hosts.historyBytes = random.nextInt(3);
+        vms.addAll(List.of(sites.runningVm(sites.a), sites.runningVm(sites.a), sites.runningVm(sites.a)));
+        desks.add(new SiteWalkDesk("a", sites.a, random.nextInt(8) == 0, log));
+        desks.add(new SiteWalkDesk("b", sites.b, random.nextInt(8) == 0, log));
+    }
+
+    void play() {
+        desks.getFirst().setPlan(vms.subList(0, 2));
+        sites.awaitRpo("shop");
+        if (random.nextInt(4) == 0) {
+            any(desks).backUpOrRestore();
+        }
+        for (int step = 0; step < STEPS; step++) {
+            if (random.nextInt(4) == 0) {
+                fault();
+            } else {
+                verb(any(vms));
+            }
+            pass(random.nextInt(4));
+        }
+        hosts.settleFailure = "";
+        boolean lost = random.nextInt(3) == 0;
+        if (lost) {
+            desks.remove(any(desks));
+        }
+        log.add("the advice is followed at "
+                + desks.stream().map(desk -> desk.name).toList());
+        sites.cutLink(lost);
+        pass(3);
+        // Without a loss or a deletion, some site must have whole disks, whatever the sites say.
+        rescue(vms.stream()
+                .filter(vm -> (!lost && !deleted.contains(vm))
+                        || desks.stream().anyMatch(desk -> desk.hasOrdinary(vm) || desk.hasWholeReplica(vm)))
+                .toList());
+    }
+
+    private <T> T any(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    /** Mostly the site that has this role. */
+    private SiteWalkDesk at(String role) {
+        SiteWalkDesk other = any(desks);
+        return random.nextInt(6) == 0
+                ? other
+                : desks.stream()
+                        .filter(desk -> desk.plan().path("role").asText().equals(role))
+                        .findFirst()
+                        .orElse(other);
+    }
+
+    private void pass(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            sites.a.agents.advance(Duration.ofSeconds(1));
+            for (String vm : vouched ? List.<String>of() : vms) {
+                assertThat(running(vm)).as("the sites that run " + vm).hasSizeLessThan(2);
+            }
+        }
+    }
+
+    private List<SiteWalkDesk> running(String vm) {
+        return desks.stream().filter(desk -> desk.runs(vm)).toList();
+    }
+
+    private void fault() {
+        SiteWalkDesk desk = any(desks);
+        switch (random.nextInt(7)) {
+            case 0, 1, 2 -> {
+                hosts.cut = !hosts.cut;
+                sites.tellAddresses();
+            }
+            case 3, 4 -> hosts.settleFailure = hosts.settleFailure.isEmpty() ? "the datastore is full" : "";
+            case 5 -> {
+                log.add(desk.name + " gets a new leader");
+                desk.world.replaceLeader();
+            }
+            default -> vouched |= desk.backUpOrRestore();
+        }
+        log.add("link cut: " + hosts.cut + "; " + hosts.settleFailure);
+    }
+
+    private void verb(String vm) {
+        SiteWalkDesk primary = at("primary");
+        SiteWalkDesk standby = at("standby");
+        String before = random.nextInt(3) > 0
+                ? ""
+                : ", 'before': '" + Instant.ofEpochMilli(sites.a.agents.clock.wallMillis() - random.nextInt(9000))
+                        + "'";
+        switch (random.nextInt(20)) {
+            case 0, 1, 2 ->
+                primary.setPlan(vms.stream()
+                        .filter(each -> primary.members().contains(each) != each.equals(vm))
+                        .toList());
+            case 3, 4 -> any(desks).confirmed("switch-over", "");
+            case 5, 6, 7 -> {
+                vms.stream()
+                        .filter(each -> !hosts.cut && primary.runs(each))
+                        .forEach(each -> primary.onVm(each, "stop", "{'force': true}"));
+                vouch(standby.confirmed("failover", WITHOUT_PROOF + before));
+            }
+            case 8 -> standby.onVm(vm, "recover", "{'start': true" + before + "}");
+            case 9 -> vouch(standby.onVm(vm, "recover", "{'start': true" + WITHOUT_PROOF + before + "}"));
+            case 10 -> {
+                // It may use up the last copy under this name.
+                deleted.add(vm);
+                standby.onVm(vm, "recover", "{'newName': 'copy" + log.size() + "'}");
+            }
+            case 11 -> standby.onPlan("test-failover", "{'keepSeconds': 5" + before + "}");
+            case 12 -> primary.onPlan(any(List.of("pause", "pause", "resume", "verify")), "{}");
+            case 13 -> primary.setPlan(List.of());
+            case 14 -> vouch(any(desks).ask("DELETE", PLAN + "?force=true", ""));
+            case 15 ->
+                vouch(primary.ask(
+                        "POST",
+                        any(List.of(PLAN + "/actions/confirm-home", "/site-leases/shop/actions/thaw")),
+                        "{'confirm': 'shop'}"));
+            case 16 -> primary.onVm(vm, any(List.of("start", "stop")), "{}");
+            case 17 -> {
+                primary.onVm(vm, "stop", "{'force': true}");
+                pass(1);
+                deleted.add(vm);
+                primary.ask("DELETE", "/vms/" + vm + "?disks=true", "");
+            }
+            case 18 -> standby.ask("POST", "/vms/" + vm + "/points", "{'name': 'p" + log.size() + "'}");
+            default -> any(desks).cancelTasks();
+        }
+    }
+
+    private void vouch(RestClient.Answer answer) {
+        vouched |= answer.status() < 300;
+    }
+
+    private void rescue(List<String> whole) {
+        for (int round = 0, calm = 0; calm < 2; round++) {
+            desks.forEach(this::followAlarms);
+            List<String> wrong =
+                    whole.stream().filter(vm -> running(vm).size() != 1).toList();
+            assertThat(round < ROUNDS_OF_ADVICE || wrong.isEmpty())
+                    .as(() -> wrong + " run at no site, or at both: "
+                            + desks.stream().map(SiteWalkDesk::alarms).toList())
+                    .isTrue();
+            calm = wrong.isEmpty() ? calm + 1 : 0;
+            wrong.stream().filter(vm -> running(vm).isEmpty()).forEach(this::start);
+            pass(3);
+        }
+    }
+
+    private void followAlarms(SiteWalkDesk desk) {
+        String alarms = desk.alarms();
+        if (alarms.contains("alarm-old-")) {
+            desk.outcome(desk.ask("POST", "/clusters/default/actions/adopt", "{'cluster': 'default'}"));
+        }
+        if (alarms.contains("alarm-home-unconfirmed") && desks.size() == 1) {
+            desk.confirmed("confirm-home", "");
+        }
+        for (String vm : vms) {
+            if (alarms.contains(vm + " runs here and at") && running(vm).size() == 2) {
+                desk.outcome(desk.onVm(vm, "stop", "{'force': true}"));
+            }
+        }
+    }
+
+    private void start(String vm) {
+        SiteWalkDesk desk = Stream.concat(
+                        desks.stream().filter(its -> its.hasOrdinary(vm)),
+                        desks.stream().filter(its -> its.hasWholeReplica(vm)))
+                .findFirst()
+                .orElse(any(desks));
+        String said = desk.outcome(desk.onVm(vm, "start", "{}"));
+        for (int step = 0; step < 4 && !said.isEmpty() && running(vm).isEmpty(); step++) {
+            said = follow(desk, vm, said);
+        }
+    }
+
+    /** Gives what is said next; empty: this was no advice, or the start is to be tried again. */
+    private String follow(SiteWalkDesk desk, String vm, String said) {
+        if (said.contains("repeat the failover with --before ")) {
+            return desk.outcome(desk.confirmed(
+                    "failover", ", 'before': '" + said.replaceFirst(".*--before (\\S+Z).*", "$1") + "'"));
+        }
+        if (said.contains("Or take it out of the plan") && !repeated.add(vm)) {
+            takeOut(desk, vm);
+            return "";
+        }
+        if (said.contains("Repeat the failover")) {
+            return desk.outcome(desk.confirmed("failover", ""));
+        }
+        if (said.contains("add --without-proof") && desks.size() == 1) {
+            return desk.outcome(desk.onVm(vm, "recover", "{'start': true" + WITHOUT_PROOF + "}"));
+        }
+        if (said.contains("recover it alone")) {
+            return desk.outcome(desk.onVm(vm, "recover", "{'start': true}"));
+        }
+        if (said.contains("recovery-plan remove-vm")) {
+            takeOut(desks.get(1 - desks.indexOf(desk)), vm);
+        } else if (said.contains("cancel")) {
+            desk.cancelTasks();
+        } else if (said.contains("holdfast vm accept")) {
+            desk.onVm(vm, "accept", "");
+        }
+        if (desks.size() == 1 && desk.world.get("/tasks").toString().contains("recovery-plan confirm-home")) {
+            desk.confirmed("confirm-home", "");
+        }
+        return "";
+    }
+
+    private void takeOut(SiteWalkDesk desk, String vm) {
+        if (desk.outcome(desk.setPlan(desk.members().stream()
+                                .filter(each -> !each.equals(vm))
+                                .toList()))
+                        .contains("force the removal")
+                && desks.size() == 1) {
+            desk.ask("DELETE", PLAN + "?force=true", "");
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.holdfast.manager;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** After any history, the product's own advice gets each VM with whole disks running at exactly one site. */
+class SiteWalkTest {
+    /** HOLDFAST_SITE_WALK=FIRST-LAST chooses others. */
+    static LongStream seeds() {
+        String[] range =
+                System.getenv().getOrDefault("HOLDFAST_SITE_WALK", "1-6").split("-", 2);
+        return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[1]));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theAdviceLeadsOut(long seed, @TempDir Path directory) {
+        List<String> log = new ArrayList<>();
+        try (TaskWorld world = new TaskWorld(directory)) {
+            new SiteWalk(world.sites(), seed, log).play();
+        } catch (AssertionError | RuntimeException failure) {
+            throw new AssertionError(
+                    "history " + seed + ": " + failure.getMessage() + "\n" + String.join("\n", log), failure);
+        }
+    }
+}
