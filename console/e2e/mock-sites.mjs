@@ -5,6 +5,7 @@ const ago = (millis) => new Date(began - millis).toISOString();
 
 const site = {
   name: "east",
+  ownName: "west",
   address: "https://10.2.0.10:7480",
   cluster: "lab",
   subnet: "",
@@ -27,6 +28,7 @@ const vm = (name, ageMillis, more) => ({
   verifiedAt: ago(40 * hourMillis),
   sentBytes: 0,
   comparedBytes: 0,
+  allSince: ago(hourMillis),
   points: [3, 2, 1].map((hours) => ago(hours * hourMillis + ageMillis)),
   problem: null,
   ...more,
@@ -91,6 +93,8 @@ const replicas = plans[0].replication.vms.map(({ name, points, pointAt }) => ({
   plan: "shop",
   site: "east",
   whole: false,
+  allSince: ago(hourMillis),
+  history: { points: 720, sizeBytes: 1400 << 20, budgetBytes: 2 ** 36 },
   points: [...points, pointAt],
   kept: points.map((at, index) => ({ id: String(index), at, name: index ? "" : "before-patch" })),
 }));
@@ -101,7 +105,7 @@ export function answer({ method, path }) {
     "/peer-sites": { items: [site] },
     "/recovery-plans": { items: plans },
     "/replicas": { items: replicas },
-    "/replica-retention": { hours: 24, days: 7 },
+    "/replica-retention": { hours: 24, days: 7, minutes: 60, budgetBytes: 0 },
     "/recovery-reports": { items: plans[0].replication.runs },
   }[path];
 }

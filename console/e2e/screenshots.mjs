@@ -18,7 +18,7 @@ const { all, only, looks, widths } = parseArgs({
 }).values;
 const docs = `${import.meta.dirname}/../../docs/images/console`;
 /** The documents keep every page in English and light, and these in Chinese and dark too. */
-const keptInChinese = ["cluster", "vm-performance", "management"];
+const keptInChinese = ["cluster", "vm-performance", "management", "disaster-recovery", "site-failover"];
 
 const { page, close } = await openBrowser();
 const shoot = await cameraAt(page);

@@ -1,7 +1,8 @@
 // Presses the buttons of disaster recovery at two real sites: the east in English, the west in Chinese. The lab's
 // SiteButtonsTest runs it, with the running VM "web" in the east.
 //
-// Environment: HOLDFAST_FOLDER, HOLDFAST_SHOTS, and HOLDFAST_EAST and HOLDFAST_WEST, each as "URL TOKEN ADDRESS_FOR_THE_PEER".
+// Environment: HOLDFAST_FOLDER, HOLDFAST_SHOTS, HOLDFAST_REPOSITORY,
+// and HOLDFAST_EAST and HOLDFAST_WEST, each as "URL TOKEN ADDRESS_FOR_THE_PEER".
 // It prints "ASK <deed>" for what the lab must do, and waits for a line. It ends with "RESULT passed".
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -67,7 +68,57 @@ async function replicate() {
   await east.fill({ "table.name": "shop", "sites.waitSeconds": 10 });
   await east.choose(east.field("sites.networks", east.dialog()), "east=west");
   await east.choose(east.field("sites.groupOf", east.dialog(), { number: 1 }), "web");
+  await east.tick("sites.beginPaused");
   await east.submit("ReplicationDialog PUT /recovery-plans/{plan}");
+}
+
+async function seed() {
+  const repository = { location: process.env.HOLDFAST_REPOSITORY, password: "a long passphrase" };
+  await east.manager.put("/backup-repositories/nas", repository);
+  const job = await east.manager.post("/vms/web/backups", { repository: "nas" });
+  await east.manager.until(`/backup-jobs/${job.id}`, ({ stage }) => stage === "done");
+  await west.manager.put("/backup-repositories/nas", repository);
+  await west.action("seed", west.row("web", west.page.getByRole("region", { name: west.text("sites.replicas") })));
+  await west.choose(west.field("sites.repository"), "nas");
+  await west.choose(west.field("sites.backup"), /\d:\d/);
+  await west.picture("sites-seed");
+  await west.submit("PointDialogs POST /vms/{vm}/actions/seed");
+  await west.manager.until("/tasks", ({ items }) =>
+    items.some(({ kind, state }) => kind === "restore" && state === "done"),
+  );
+}
+
+async function pause() {
+  const resume = () =>
+    east.press("siteActions POST /recovery-plans/{plan}/actions/resume", () => east.action("resume", east.plan));
+  await resume();
+  await east.is("primary");
+  await east.action("pause", east.plan);
+  await east.press("siteActions POST /recovery-plans/{plan}/actions/pause", east.agree);
+  await west.sees(/recovery-plan resume shop/, west.plan);
+  await east.plan.getByText(east.text("sites.rpoHistory")).click();
+  await east.sees(/missed for/, east.plan);
+  await east.picture("sites-paused");
+  await resume();
+}
+
+async function typeTime(here, field, instant) {
+  await here.choose(here.field(field), /A time since|任意时刻/);
+  const time = await here.page.evaluate((at) => new Date(at).toLocaleString("sv").replace(" ", "T"), instant);
+  await here.dialog().locator('[type="datetime-local"]').fill(time.replace(/:00$/, ""));
+}
+
+/** The points of the last replication have outlived the failover. */
+async function revert() {
+  const { name, history } = (await east.manager.get("/vms/web/snapshots")).items.find((one) => one.history);
+  await east.open("/vms/web?tab=snapshots");
+  await east.button("vmSnapshot.revert", east.row(name)).click();
+  await typeTime(east, "snapshot.point", Date.parse(history.allSince) + 1000);
+  await east.picture("sites-revert");
+  await east.submit("Snapshots POST /vms/{vm}/snapshots/{snapshot}/actions/revert");
+  await east.manager.until("/tasks", ({ items }) =>
+    items.some(({ kind, state }) => kind === "revert" && state === "done"),
+  );
 }
 
 async function witness() {
@@ -107,9 +158,14 @@ async function verify() {
 async function points() {
   const replicas = west.page.getByRole("region", { name: west.text("sites.replicas") });
   await west.action("retention", replicas.locator("header"));
-  await west.fill({ "sites.keepDays": 7 });
+  await west.fill({ "sites.keepDays": 7, "sites.budget": 2 });
   await west.submit("PointDialogs PATCH /replica-retention");
-  assert.deepEqual(await west.manager.get("/replica-retention"), { hours: 24, days: 7 });
+  assert.deepEqual(await west.manager.get("/replica-retention"), {
+    hours: 24,
+    days: 7,
+    minutes: 60,
+    budgetBytes: 2 ** 31,
+  });
   await west.action("keepPoint", west.row("web", replicas));
   await west.fill({ "table.name": "patch" });
   await west.submit("PointDialogs POST /vms/{vm}/points");
@@ -121,6 +177,8 @@ async function points() {
 
 async function drill() {
   await west.action("drill", west.plan);
+  await typeTime(west, "sites.point", Date.parse((await west.manager.get("/replicas")).items[0].allSince) + 1000);
+  await west.picture("sites-time");
   await west.fill({ "sites.keep": 10 });
   await west.submit("RunDialogs POST /recovery-plans/{plan}/actions/test-failover");
   await west.manager.until("/vms", ({ items }) =>
@@ -190,6 +248,8 @@ try {
   for (const trial of [
     pair,
     replicate,
+    seed,
+    pause,
     witness,
     thaw,
     replica,
@@ -201,6 +261,7 @@ try {
     failover,
     part,
     recover,
+    revert,
   ]) {
     const began = Date.now();
     await trial();

@@ -84,7 +84,7 @@ export async function personAt(page, { base, locale, shots, limitMillis }) {
     async choose(select, option) {
       await select.locator("xpath=ancestor::*[contains(concat(@class, ' '), 'ant-select ')][1]").click();
       const list = page.locator(".ant-select-dropdown:visible");
-      await list.locator(".ant-select-item-option", { hasText: exactly(option) }).click();
+      await list.locator(".ant-select-item-option", { hasText: option.exec ? option : exactly(option) }).click();
       if (await select.evaluateAll(([input]) => input?.closest(".ant-select-multiple") != null)) {
         // Ant Design ignores a blur until the task after a click has run, which a busy page runs late.
         await select.press("Escape");

@@ -1,4 +1,4 @@
-import { Alert, Progress, Table } from "antd";
+import { Alert, Collapse, Progress, Table } from "antd";
 import { ActionBar } from "../actions";
 import { useLive } from "../api/store";
 import { VmLink } from "../common/links";
@@ -8,6 +8,7 @@ import { useFormats } from "../i18n/format";
 import { isActive, type Task } from "../model/tasks";
 import { TaskList } from "../tasks/TaskList";
 import { pagesOf, useCells } from "./cells";
+import { RpoHistory } from "./RpoHistory";
 import { planActions } from "./siteActions";
 import { isStandby, type Plan } from "./sites";
 
@@ -43,6 +44,12 @@ export function PlanPanel({ plan }: { plan: Plan }) {
         ))}
         {tasks.length ? <TaskList tasks={tasks} /> : null}
         <Vms plan={plan} />
+        <Collapse
+          ghost
+          size="small"
+          destroyOnHidden
+          items={[{ key: "rpo", label: t("sites.rpoHistory"), children: <RpoHistory plan={plan.name} /> }]}
+        />
       </div>
     </Panel>
   );

@@ -8,6 +8,8 @@ import type { DialogOf } from "./sites";
 
 type Replica = Schemas["Replica"];
 
+const gib = 2 ** 30;
+
 export function RetentionDialog({ onClose }: DialogOf<Replica>) {
   const { t } = useWords();
   const stored = useQuery({
@@ -28,11 +30,23 @@ export function RetentionDialog({ onClose }: DialogOf<Replica>) {
       onClose={onClose}
     >
       <Alert type="info" showIcon title={t("sites.retentionMeans")} />
+      <Form.Item name="minutes" label={t("sites.keepMinutes")} rules={required}>
+        <InputNumber min={0} max={60} precision={0} />
+      </Form.Item>
       <Form.Item name="hours" label={t("sites.keepHours")} rules={required}>
         <InputNumber min={1} max={72} precision={0} />
       </Form.Item>
       <Form.Item name="days" label={t("sites.keepDays")} rules={required}>
         <InputNumber min={0} max={31} precision={0} />
+      </Form.Item>
+      <Form.Item
+        name="budgetBytes"
+        label={t("sites.budget")}
+        extra={t("sites.budgetHint")}
+        getValueProps={(bytes) => ({ value: bytes ? bytes / gib : null })}
+        normalize={(typed) => Math.round((typed ?? 0) * gib)}
+      >
+        <InputNumber min={0} max={8192} />
       </Form.Item>
     </FormDialog>
   );
@@ -84,6 +98,56 @@ export function DeletePointDialog({ things: [replica], onClose }: DialogOf<Repli
       <Alert type="warning" showIcon title={t("sites.deletePointMeans")} />
       <Form.Item name="point" label={t("sites.point")} rules={required}>
         <Select options={replica.kept.map(({ id, at, name }) => ({ value: id, label: name || cells.time(at) }))} />
+      </Form.Item>
+    </FormDialog>
+  );
+}
+
+export function SeedDialog({ things: [replica], onClose }: DialogOf<Replica>) {
+  const { t } = useWords();
+  const cells = useCells();
+  const [form] = Form.useForm<{ repository: string; backup: string }>();
+  const repository = Form.useWatch("repository", form);
+  const repositories = useQuery({
+    queryKey: ["seed-repositories"],
+    queryFn: async () => unwrap("repositories", await client.GET("/backup-repositories")).items,
+  });
+  const params = { path: { repository }, query: { vm: replica?.name } };
+  const backups = useQuery({
+    queryKey: ["seed-backups", params],
+    queryFn: async () =>
+      unwrap("backups", await client.GET("/backup-repositories/{repository}/backups", { params })).items,
+    enabled: !!repository,
+    staleTime: "static",
+    gcTime: 0,
+    retry: false,
+  });
+  if (!replica) return null;
+  const label = t("sites.seed");
+  return (
+    <FormDialog
+      title={`${label} · ${replica.name}`}
+      okText={label}
+      form={form}
+      loading={repositories}
+      save={async (body) => {
+        unwrap("seed", await client.POST("/vms/{vm}/actions/seed", { params: { path: { vm: replica.id } }, body }));
+        return t("actions.begun", { label, name: replica.name });
+      }}
+      onClose={onClose}
+    >
+      <Alert type={backups.error ? "error" : "info"} showIcon title={backups.error?.message ?? t("sites.seedMeans")} />
+      <Form.Item name="repository" label={t("sites.repository")} rules={required}>
+        <Select
+          options={repositories.data?.map(({ name }) => ({ value: name }))}
+          onChange={() => form.resetFields(["backup"])}
+        />
+      </Form.Item>
+      <Form.Item name="backup" label={t("sites.backup")} rules={required}>
+        <Select
+          loading={backups.isFetching}
+          options={backups.data?.map(({ id, takenAt }) => ({ value: id, label: cells.time(takenAt) }))}
+        />
       </Form.Item>
     </FormDialog>
   );

@@ -27,6 +27,7 @@ export function RecoveryPage() {
   for (const { error, refetch } of [sites, plans]) {
     if (error) return <LoadFailure error={error} onRetry={() => void refetch()} />;
   }
+  const ownNames = [...new Set(sites.data?.flatMap(({ ownName }) => ownName || []))].join(", ");
   const isPaired = sites.data?.some(({ state }) => state !== "pairing");
   return (
     <div className="page">
@@ -48,7 +49,10 @@ export function RecoveryPage() {
         </Allowed>
       </div>
       <div className="stack">
-        <Panel title={t("sites.peers")}>
+        <Panel
+          title={t("sites.peers")}
+          extra={ownNames ? <strong>{t("sites.ownName", { name: ownNames })}</strong> : null}
+        >
           <SiteTable sites={sites.data} />
         </Panel>
         {plans.data?.map((plan) => (

@@ -1,14 +1,16 @@
 import { useQuery } from "@tanstack/react-query";
-import { Alert, Checkbox, Form, Input, Select, Table } from "antd";
+import { Alert, Checkbox, Form, Input, Table } from "antd";
 import { type Action, ActionBar } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { FormDialog } from "../common/FormDialog";
 import { LoadFailure } from "../common/LoadFailure";
 import { VmLink } from "../common/links";
 import { Lit, Panel } from "../common/Panel";
+import { PointField } from "../common/PointField";
 import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
 import { pagesOf, useCells } from "./cells";
-import { DeletePointDialog, KeepPointDialog, RetentionDialog } from "./PointDialogs";
+import { DeletePointDialog, KeepPointDialog, RetentionDialog, SeedDialog } from "./PointDialogs";
 import { named } from "./siteActions";
 import { type DialogOf, refetchInterval } from "./sites";
 
@@ -17,6 +19,7 @@ type Typed = Schemas["ReplicaRecovery"];
 
 const actions: Action<Replica>[] = [
   { ...named("recover", "run"), isPrimary: () => true, Dialog: RecoverDialog },
+  { ...named("seed", "change"), isShown: ({ plan, points }) => !!plan && !points.length, Dialog: SeedDialog },
   { ...named("keepPoint", "change"), isShown: ({ plan }) => !!plan, Dialog: KeepPointDialog },
   { ...named("deletePoint", "remove"), isDanger: true, isShown: ({ plan }) => !!plan, Dialog: DeletePointDialog },
 ];
@@ -26,6 +29,7 @@ const retention: Action<Replica> = { ...named("retention", "change"), isPrimary:
 export function Replicas() {
   const { t } = useWords();
   const cells = useCells();
+  const formats = useFormats();
   const { data, error, refetch } = useQuery({
     queryKey: ["replicas"],
     queryFn: async () => unwrap("replicas", await client.GET("/replicas")).items,
@@ -38,6 +42,7 @@ export function Replicas() {
       <Table<Replica>
         rowKey="id"
         size="small"
+        tableLayout="fixed"
         pagination={pagesOf(10)}
         dataSource={data}
         columns={[
@@ -48,9 +53,16 @@ export function Replicas() {
           },
           {
             title: t("sites.newest"),
+            className: "wrap",
             render: (_, { whole, points }) => (whole ? t("sites.whole") : cells.time(points.at(-1) ?? null)),
           },
-          { title: t("sites.oldest"), render: (_, { points }) => cells.time(points[0] ?? null) },
+          { title: t("sites.oldest"), className: "wrap", render: (_, { points }) => cells.time(points[0] ?? null) },
+          {
+            title: t("sites.historySize"),
+            className: "wrap",
+            render: (_, { history }) =>
+              history ? `${formats.bytes(history.sizeBytes)} / ${formats.bytes(history.budgetBytes)}` : t("table.none"),
+          },
           {
             title: t("sites.namedPoints"),
             className: "wrap",
@@ -98,9 +110,11 @@ function RecoverDialog({ things: [replica], onClose }: DialogOf<Replica>) {
       onClose={onClose}
     >
       <Alert type="warning" showIcon title={t(isNew ? "sites.recoverNewMeans" : "sites.recoverMeans")} />
-      <Form.Item name="before" label={t("sites.point")}>
-        <Select options={[{ value: "", label: t(whole ? "sites.whole" : "sites.newest") }, ...older]} />
-      </Form.Item>
+      <PointField
+        label={t("sites.point")}
+        allSince={replica.allSince}
+        options={[{ value: "", label: t(whole ? "sites.whole" : "sites.newest") }, ...older]}
+      />
       <Form.Item name="newName" label={t("sites.newName")} extra={t("sites.newNameHint")}>
         <Input />
       </Form.Item>

@@ -9,7 +9,10 @@ import { useWords } from "../common/Words";
 import { type DialogOf, loadPlans, type Plan, useSites } from "./sites";
 
 type Kept = "name" | "site" | "groups" | "rpoSeconds" | "witness" | "datastore" | "drillNetwork" | "waitSeconds";
-type Typed = Pick<Plan, Kept | "stayOff"> & { networks?: string[]; addresses?: string };
+type Typed = Pick<Plan, Kept | "stayOff" | "excludedDisks" | "ipAddresses" | "paused"> & {
+  networks?: string[];
+  addresses?: string;
+};
 
 const pairs = (typed = "") =>
   typed
@@ -26,7 +29,18 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
     // A PUT would replace that plan, also one on backups.
     if (!plan && (await loadPlans()).some((other) => other.name === name)) throw new Error(t("sites.taken"));
     const stayOff = rest.stayOff?.filter((vm) => rest.groups.some(({ vms }) => vms.includes(vm)));
-    const body = { ...rest, stayOff, networks: pairs(networks?.join()), addresses: pairs(addresses?.toLowerCase()) };
+    const left = plan?.groups
+      .flatMap(({ vms }) => vms)
+      .filter((vm) => !rest.groups.some(({ vms }) => vms.includes(vm)));
+    const stays = (entry: string) => !left?.some((vm) => entry.startsWith(`${vm}:`));
+    const body = {
+      ...rest,
+      stayOff,
+      excludedDisks: rest.excludedDisks?.filter(stays),
+      ipAddresses: rest.ipAddresses?.filter(stays),
+      networks: pairs(networks?.join()),
+      addresses: pairs(addresses?.toLowerCase()),
+    };
     unwrap("recovery plan", await client.PUT("/recovery-plans/{plan}", { params: { path: { plan: name } }, body }));
     return t("sites.saved", { name });
   }
@@ -54,6 +68,13 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
       <Groups />
       <StayOff />
       <div className="site-fields">
+        {(["excludedDisks", "ipAddresses"] as const).map((name) => (
+          <Form.Item key={name} name={name} label={t(`sites.${name}`)} extra={t(`sites.${name}Hint`)}>
+            <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[",", "，", " "]} />
+          </Form.Item>
+        ))}
+      </div>
+      <div className="site-fields">
         <Form.Item name="rpoSeconds" label={t("sites.rpoSeconds")} extra={t("sites.rpoHint")} rules={required}>
           <InputNumber precision={0} />
         </Form.Item>
@@ -68,6 +89,11 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
       <Form.Item name="witness" valuePropName="checked" extra={t("sites.useWitnessHint")}>
         <Checkbox>{t("sites.useWitness")}</Checkbox>
       </Form.Item>
+      {plan ? null : (
+        <Form.Item name="paused" valuePropName="checked">
+          <Checkbox>{t("sites.beginPaused")}</Checkbox>
+        </Form.Item>
+      )}
     </FormDialog>
   );
 }

@@ -1,11 +1,12 @@
-import { Alert, Checkbox, Form, Input, InputNumber, Select, Table } from "antd";
+import { Alert, Checkbox, Form, Input, InputNumber, Table } from "antd";
 import { type ComponentType, type ReactNode, useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { FormDialog, required } from "../common/FormDialog";
+import { PointField } from "../common/PointField";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { pagesOf, useCells } from "./cells";
-import { instantsOf, lossOf, pointOf } from "./points";
+import { allSinceOf, instantsOf, lossOf, pointOf } from "./points";
 import { type DialogOf, isStandby, type Plan, usePlans, useSites } from "./sites";
 
 interface Props {
@@ -87,9 +88,11 @@ function PointChoice({ plan, isReal }: { plan: Plan; isReal?: boolean }) {
   const hourly = instantsOf(vms).map((value) => ({ value, label: cells.time(value) }));
   return (
     <>
-      <Form.Item name="before" label={t("sites.point")}>
-        <Select options={[{ value: "", label: t("sites.newest") }, ...hourly]} />
-      </Form.Item>
+      <PointField
+        label={t("sites.point")}
+        allSince={allSinceOf(vms)}
+        options={[{ value: "", label: t("sites.newest") }, ...hourly]}
+      />
       {lacking ? <Alert type="error" showIcon title={t("sites.lacking", { number: lacking })} /> : null}
       {isReal && losses.length ? (
         <p>
@@ -150,23 +153,23 @@ function RetryChoice({ plan }: { plan: Plan }) {
   const tried = plan.replication.runs
     .filter(({ kind, proof }) => kind === "failover" || proof)
     .flatMap(({ vms }) => vms);
-  const rows = replicas.map(({ name, points }) => ({
+  const rows = replicas.map(({ name, points, allSince }) => ({
     name,
     point: before
-      ? pointOf({ points, pointAt: null }, before)
+      ? pointOf({ points, allSince, pointAt: points.at(-1) ?? null }, before)
       : (tried.find((vm) => vm.name === name)?.pointAt ?? null),
   }));
   return (
     <>
-      <Form.Item name="before" label={t("sites.point")}>
-        <Select
-          options={[
-            { value: "", label: t("sites.samePoints") },
-            { value: afterAllPoints, label: t("sites.newest") },
-            ...instantsOf(replicas).map((value) => ({ value, label: cells.time(value) })),
-          ]}
-        />
-      </Form.Item>
+      <PointField
+        label={t("sites.point")}
+        allSince={allSinceOf(replicas)}
+        options={[
+          { value: "", label: t("sites.samePoints") },
+          { value: afterAllPoints, label: t("sites.newest") },
+          ...instantsOf(replicas).map((value) => ({ value, label: cells.time(value) })),
+        ]}
+      />
       <Table
         className="site-points"
         rowKey="name"
@@ -243,6 +246,9 @@ export const SwitchOverDialog = following(function SwitchOver(props) {
         <strong>{t(isStandby(plan) ? "sites.comesHere" : "sites.goesThere", { site: plan.site })}</strong>
       </p>
       <p>{t("sites.switchOverMeans")}</p>
+      {plan.excludedDisks?.length ? (
+        <Alert type="warning" showIcon title={t("sites.staysBehind", { names: plan.excludedDisks.join(", ") })} />
+      ) : null}
     </Order>
   );
 });

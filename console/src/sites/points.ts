@@ -1,6 +1,6 @@
 import type { Schemas } from "../api/client";
 
-type Vm = Pick<Schemas["ReplicatedVm"], "points" | "pointAt">;
+type Vm = Pick<Schemas["ReplicatedVm"], "points" | "pointAt" | "allSince">;
 
 const togetherMillis = 10 * 60_000;
 
@@ -20,8 +20,11 @@ export function instantsOf(vms: readonly Vm[]): string[] {
 }
 
 /** The point from which a VM would start. Without `before`, its newest. */
-export function pointOf({ points, pointAt }: Vm, before?: string): string | null {
+export function pointOf({ points, pointAt, allSince }: Vm, before?: string): string | null {
   if (!before) return pointAt;
+  // Recent points lie seconds apart.
+  if (allSince && pointAt && Date.parse(allSince) <= Date.parse(before) && Date.parse(before) < Date.parse(pointAt))
+    return before;
   return [...points, pointAt].findLast((point) => point && Date.parse(point) <= Date.parse(before)) ?? null;
 }
 
@@ -29,3 +32,10 @@ export function pointOf({ points, pointAt }: Vm, before?: string): string | null
 export function lossOf({ pointAt, ageMillis }: Schemas["ReplicatedVm"], point: string | null): number | null {
   return point && pointAt && ageMillis !== null ? ageMillis + Date.parse(pointAt) - Date.parse(point) : null;
 }
+
+/** Since when each VM that keeps a history has all its points. */
+export const allSinceOf = (vms: readonly Vm[]) =>
+  vms
+    .flatMap(({ allSince }) => allSince ?? [])
+    .sort()
+    .at(-1);

@@ -95,6 +95,25 @@ export const planActions: Action<Plan>[] = [
   },
   { ...named("retry", "run"), isShown: hasFailedHere, Dialog: RetryDialog },
   { ...named("thaw", "run"), isShown: isUnderLease, Dialog: ThawDialog },
+  {
+    ...named("pause", "change"),
+    isShown: ({ paused }) => !paused,
+    whyNot: atPrimary,
+    ask: asks("pause"),
+    run: async ({ name }) =>
+      succeed("pause", await client.POST("/recovery-plans/{plan}/actions/pause", { params: { path: { plan: name } } })),
+  },
+  {
+    ...named("resume", "change"),
+    isShown: ({ paused }) => !!paused,
+    isPrimary: (plan) => !isStandby(plan),
+    whyNot: atPrimary,
+    run: async ({ name }) =>
+      succeed(
+        "resume",
+        await client.POST("/recovery-plans/{plan}/actions/resume", { params: { path: { plan: name } } }),
+      ),
+  },
   editPlan,
   { ...named("removePlan", "remove"), isDanger: true, Dialog: RemovePlanDialog },
 ];

@@ -36,7 +36,7 @@ async function showPlan(change: Partial<Schemas["PlanReplication"]>) {
     "GET /replicas": {
       items: [{ id: "1", name: "files", plan: "", points: [at("09:00:07"), at("10:30:00")], kept: [] }],
     },
-    "GET /replica-retention": { hours: 48, days: 0 },
+    "GET /replica-retention": { hours: 48, days: 0, minutes: 30, budgetBytes: 5000000 },
     "GET /recovery-reports": {
       items: [
         {
@@ -66,6 +66,21 @@ it("offers one instant for each round of hourly points, and tells what it loses"
   expect(instantsOf([db, web])).toEqual([at("10:00:04.500"), at("09:00:01")]);
   expect(lossOf(db, pointOf(db, at("10:00:04.500")))).toBe(30 * 60_000 + 4000);
   expect(lossOf(web, pointOf(web, at("09:00:01")))).toBeNull();
+});
+
+it("a typed time is sent, and half a time is not taken for the newest point", async () => {
+  const writes = await showPlan({ failoverProof: "witness", vms: [{ ...db, allSince: at("09:30:00") }] });
+  await press("Failover");
+  fireEvent.mouseDown(await screen.findByRole("combobox"));
+  fireEvent.click(await screen.findByText(/A time since/));
+  type(/name of the plan/, "shop");
+  const time = screen.getByLabelText(/A time since/, { selector: "input" });
+  fireEvent.change(time, { target: { value: "" } });
+  await screen.findByText("Enter the whole date and time.");
+  fireEvent.change(time, { target: { value: "2026-03-17T10:20:30" } });
+  await waitFor(() => expect(isReady()).toBe(true));
+  await press("Failover");
+  await waitFor(() => expect(writes[0]?.[1]).toMatchObject({ before: new Date("2026-03-17T10:20:30").toJSON() }));
 });
 
 it.each([
@@ -136,7 +151,9 @@ it("a change of the retention keeps the other figure", async () => {
   await screen.findByLabelText(/daily points/);
   type(/daily points/, "7");
   await press("Save");
-  await waitFor(() => expect(writes).toEqual([["PATCH /replica-retention", { hours: 48, days: 7 }]]));
+  await waitFor(() =>
+    expect(writes).toEqual([["PATCH /replica-retention", { hours: 48, days: 7, minutes: 30, budgetBytes: 5000000 }]]),
+  );
 });
 
 it("the report of a removed plan names who ordered the run", async () => {

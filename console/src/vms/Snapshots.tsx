@@ -5,6 +5,7 @@ import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { refreshMillis } from "../api/vms";
 import { emptyText } from "../common/emptyText";
 import { Panel } from "../common/Panel";
+import { PointField } from "../common/PointField";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
@@ -83,6 +84,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
                   {isBrokenRevert(snapshot) ? null : words.t(`snapshot.${snapshot.stage}`)}{" "}
                   {snapshot.frozen ? <Tag>{words.t("snapshot.frozen")}</Tag> : null}
                   {snapshot.holdsMemory ? <Tag>{words.t("suspend.tag")}</Tag> : null}
+                  {snapshot.history ? <Tag>{words.t("snapshot.hasPoints")}</Tag> : null}
                   {snapshot.problem ? <div className="text-fault">{formats.text(snapshot.problem.text)}</div> : null}
                 </>
               ),
@@ -112,16 +114,17 @@ export function Snapshots({ vm }: { vm: Vm }) {
 
 function Question({ vm, deed, ...props }: { vm: Vm; deed: Deed } & DialogProps<Snapshot>) {
   const words = useWords();
-  const formats = useFormats();
   // A guest is powered off only if the question has said so.
   const restart = deed === "revert" && vm.state !== "stopped";
-  const time = formats.dateTime(Date.parse(props.things[0]?.takenAt ?? ""));
-  const send = async (snapshot: Snapshot, { settings }: { settings?: boolean }) => {
+  const send = async (snapshot: Snapshot, { settings, before }: { settings?: boolean; before?: string }) => {
     const path = { vm: vm.id, snapshot: snapshot.id };
     const requests = {
       revert: () =>
         client.POST("/vms/{vm}/snapshots/{snapshot}/actions/revert", {
-          params: { path, query: { restart: restart || snapshot.holdsMemory === true, settings } },
+          params: {
+            path,
+            query: { restart: restart || snapshot.holdsMemory === true, settings, before: before || undefined },
+          },
         }),
       giveUp: () => client.POST("/vms/{vm}/snapshots/{snapshot}/actions/give-up-revert", { params: { path } }),
       delete: () => client.DELETE("/vms/{vm}/snapshots/{snapshot}", { params: { path } }),
@@ -130,18 +133,35 @@ function Question({ vm, deed, ...props }: { vm: Vm; deed: Deed } & DialogProps<S
   };
   return (
     <VmDialog {...props} label={words.t(`vmSnapshot.${deed}`)} isDanger send={send}>
-      <p>{words.t(`vmSnapshot.${deed}Means`, { name: vm.displayName, time })}</p>
+      <Consequence vm={vm} deed={deed} takenAt={props.things[0]?.takenAt ?? ""} />
       {restart ? <Alert type="warning" showIcon title={words.t("vmSnapshot.restarts")} /> : null}
       {deed === "revert" && props.things[0] ? <RevertFields snapshot={props.things[0]} /> : null}
     </VmDialog>
   );
 }
 
-function RevertFields({ snapshot: { diskChanges = [], holdsSettings, holdsMemory } }: { snapshot: Snapshot }) {
+function Consequence({ vm, deed, takenAt }: { vm: Vm; deed: Deed; takenAt: string }) {
+  const time = useFormats().dateTime(Date.parse(Form.useWatch<string>("before")) || Date.parse(takenAt));
+  return <p>{useWords().t(`vmSnapshot.${deed}Means`, { name: vm.displayName, time })}</p>;
+}
+
+function RevertFields({ snapshot: { diskChanges = [], holdsSettings, holdsMemory, history } }: { snapshot: Snapshot }) {
   const words = useWords();
   const formats = useFormats();
   return (
     <div className="stack revert-fields">
+      {history ? (
+        <PointField
+          label={words.t("snapshot.point")}
+          allSince={history.allSince}
+          options={[
+            { value: "", label: words.t("snapshot.itself") },
+            ...history.kept
+              .toReversed()
+              .map(({ at, name }) => ({ value: at, label: `${formats.dateTime(Date.parse(at))} ${name}`.trim() })),
+          ]}
+        />
+      ) : null}
       {diskChanges.map(({ text }) => (
         <Alert key={text.en} type="warning" showIcon title={formats.text(text)} />
       ))}
