@@ -14,8 +14,14 @@ import java.util.stream.Stream;
  *
  * @param slots places on each of its two disks: a power of two, 64 at least
  * @param rate writes a second; 0: it idles, and ignores its power button
+ * @param strideBytes from one place to the next. Only the guest itself surveys disks with gaps
  */
-record NumberedGuest(int slots, int rate) {
+record NumberedGuest(int slots, int rate, int blockBytes, long strideBytes) {
+    /** On disks of 2 TiB. */
+    static final NumberedGuest SCATTERED = new NumberedGuest(256, 50, 4096, 8L << 30);
+    /** Pages of 8 KiB, each in another cluster. */
+    static final NumberedGuest DATABASE = new NumberedGuest(4096, 800, 8192, 64 << 10);
+
     /** It takes five minutes to overwrite a block, so one that is missed stays visible. */
     static final NumberedGuest USUAL = new NumberedGuest(8192, 50);
 
@@ -32,7 +38,7 @@ record NumberedGuest(int slots, int rate) {
 
     private static final String BUILD = """
             gcc -m16 -O2 -ffreestanding -fno-pic -fno-stack-protector -fcf-protection=none -mgeneral-regs-only \
-            -DSLOTS=$2 -DRATE=$3 -x c -c -o "$1.o" -
+            -DSLOTS=$2 -DRATE=$3 -DBLOCK=$5 -DSTRIDE=$6 -x c -c -o "$1.o" -
             echo 'SECTIONS { .text 0x7c00 : { *(.boot) *(.text*) *(.rodata*) } /DISCARD/ : { *(*) } }' >"$1.ld"
             ld -m elf_i386 -e start -T "$1.ld" --oformat binary -o "$1.raw" "$1.o"
             truncate -s $4 "$1.raw"
@@ -48,8 +54,12 @@ record NumberedGuest(int slots, int rate) {
      */
     record Content(int slots, int highest, int writer, int damaged, int digest) {}
 
+    NumberedGuest(int slots, int rate) {
+        this(slots, rate, BLOCK_BYTES, BLOCK_BYTES);
+    }
+
     long diskBytes() {
-        return (long) (FIRST_BLOCK + slots) * BLOCK_BYTES;
+        return (long) FIRST_BLOCK * BLOCK_BYTES + slots * strideBytes;
     }
 
     /** Its first disk as a QCOW2, which is made once in that folder. */
@@ -58,7 +68,7 @@ record NumberedGuest(int slots, int rate) {
         if (!Files.exists(disk)) {
             Shell.feed(
                     Instance.text("sites/guest.c"),
-                    Stream.of("sh", "-ec", BUILD, "sh", disk, slots, rate, diskBytes())
+                    Stream.of("sh", "-ec", BUILD, "sh", disk, slots, rate, diskBytes(), blockBytes, strideBytes / 512)
                             .map(String::valueOf)
                             .toList());
         }

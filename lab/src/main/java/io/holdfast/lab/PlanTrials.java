@@ -3,6 +3,7 @@ package io.holdfast.lab;
 import static io.holdfast.lab.SanTrials.require;
 import static io.holdfast.lab.SitesOracle.now;
 
+import io.holdfast.cli.client.ExitCode;
 import io.holdfast.lab.NumberedGuest.Content;
 import io.holdfast.lab.SitePlan.Order;
 import io.holdfast.lab.SitesFigures.Harm;
@@ -13,17 +14,16 @@ import java.util.function.Consumer;
 
 /** The cases of {@link SitesBench} in which the guest, or a copy of it, starts at the other site, or must not. */
 final class PlanTrials {
-    private static final long START_MILLIS = 10_000;
+    static final long START_MILLIS = 10_000;
     private static final long SWITCH_OVER_MILLIS = 15_000;
 
     /** E of the site lease. */
     private static final long EXPIRY_MILLIS = 35_000;
 
+    /** For a question that began on the dead link, the next one, and the kill. */
+    private static final long YIELD_MILLIS = 30_000;
     /** For hashes, and for what the managers say meanwhile. */
     private static final long OVERHEAD_BYTES = 2 << 20;
-
-    /** Above the floor of a datastore: an eighth of what the guest rewrites. */
-    private static final long SPARE_BYTES = 8 << 20;
 
     private final ReplicationLab lab;
     private final TwoSites sites;
@@ -79,52 +79,6 @@ final class PlanTrials {
         sites.until(() -> plan.view(plan.standby()).path("vms").size() == 1, () -> "the plan keeps the deleted VM");
         new SitePlan(sites, List.of(stays)).provePoint();
         stays.awaitWriting();
-    }
-
-    /** All that the guest writes after the named point counts as ruined. The oracle judges each block at its boot. */
-    void ransomware() {
-        lab.clear(figures);
-        SiteGuest guest = lab.guest(lab.usual(), 0);
-        SitePlan plan = lab.plan(List.of(guest));
-        BuiltSite standby = (BuiltSite) plan.standby();
-        ManagerClient primary = plan.primary().api();
-        Boot former = guest.boot();
-        int replicated = former.last();
-        plan.awaitPoint();
-        var clean = standby.api().post(guest.path() + "/points", Map.of("name", "clean"));
-        guest.awaitWriting();
-        int ruined = former.last();
-        plan.awaitPoint();
-        Order order;
-        standby.leaveRoom(SPARE_BYTES);
-        try {
-            sites.until(
-                    () -> plan.view(standby).toString().contains("takes no more")
-                            && standby.alarms().toString().contains("alarm-replication:"),
-                    () -> "the standby does not stop with an alarm: " + plan.view(standby));
-            guest.stop();
-            sites.until(() -> primary.vm(guest.name()).state().equals("stopped"), () -> former + " does not stop");
-            primary.delete(guest.path() + "?disks=true");
-            plan.remove();
-            sites.until(() -> plan.view(standby).isMissingNode(), () -> "the standby keeps the plan");
-
-            long at = now();
-            var begun = standby.api()
-                    .post(
-                            guest.path() + "/actions/recover",
-                            Map.of("start", true, "before", clean.path("at").asText()));
-            order = new Order(standby, begun.path("taskId").asText(), at);
-            sites.until(order::over, order::describe);
-        } finally {
-            // The recovered guest writes on, and would fill the rest.
-            standby.leaveRoom(8L << 40);
-        }
-        figures.millis(plan.awaitTakeOver(order, former) - order.at(), START_MILLIS);
-        int found = guest.boot().found.highest();
-        if (found < replicated) {
-            figures.harm(Harm.LOST_WRITES, guest.boot() + " lacks writes that its point had");
-        }
-        require(found < ruined, guest.boot() + " has writes from after its point");
     }
 
     /** One site takes both orders: first as the primary, and then as the standby. */
@@ -296,6 +250,33 @@ final class PlanTrials {
         String proof = plan.view(plan.primary()).path("homeProof").asText();
         require(proof.equals("witness"), "the proof is '" + proof + "'");
         takeBack(plan, former);
+    }
+
+    /**
+     * A dead router freezes the primary. It is thawed while the standby fails over, and then hears the witness, or the
+     * standby.
+     */
+    void thaw() {
+        for (boolean hearsWitness : List.of(true, false)) {
+            SitePlan plan = lab.plan(true);
+            LabSite primary = plan.primary();
+            Boot former = plan.guest().boot();
+            SiteLinks.cut();
+            SiteLinks.cut(former.site, SiteLinks.THIRD);
+            sites.until(
+                    () -> oracle.traits(former.vm, former.site).contains("frozen"), () -> former + " does not freeze");
+            Operator.typeAtSite(primary, "recovery-plan thaw " + former.vm + " --confirm " + former.vm, ExitCode.OK);
+            plan.guest().awaitWriting();
+            oracle.mayEnd(former.vm);
+            plan.awaitTakeOver(plan.failOver(false), former);
+            long heard = now();
+            oracle.mayRunTwice(former, heard + YIELD_MILLIS);
+            SiteLinks.mend(
+                    former.site, hearsWitness ? SiteLinks.THIRD : plan.primary().name());
+            sites.until(() -> oracle.traits(former.vm, former.site).isEmpty(), () -> former + " runs on");
+            figures.millis(now() - heard, YIELD_MILLIS);
+            takeBack(plan, former);
+        }
     }
 
     static void requireNothingLost(Boot former, Boot next, SitesFigures figures) {

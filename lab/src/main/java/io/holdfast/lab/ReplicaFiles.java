@@ -47,6 +47,11 @@ final class ReplicaFiles {
         return disks;
     }
 
+    long sizeBytes() {
+        return journal().toFile().length()
+                + disks.stream().mapToLong(disk -> disk.toFile().length()).sum();
+    }
+
     Path journal() {
         return plan.standby().api().items("/volumes").stream()
                 .filter(volume -> volume.path("vms")

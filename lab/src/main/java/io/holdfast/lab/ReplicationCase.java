@@ -44,10 +44,15 @@ record ReplicationCase(String name, Needs needs, BiConsumer<ReplicationLab, Site
             plan("recovery-manager-kill", Needs.FAST_HOSTS, PlanTrials::recoveryManagerKill),
             plan("site-returns", Needs.FAST_HOSTS, PlanTrials::siteReturns),
             plan("one-vm", Needs.FAST_HOSTS, PlanTrials::oneVm),
-            plan("ransomware", Needs.DIRECTORIES, PlanTrials::ransomware),
+            history("ransomware", Needs.NOTHING, trials -> trials.ransomware(false)),
+            history("ransomware-encrypted", Needs.DIRECTORIES, trials -> trials.ransomware(true)),
+            history("scattered", Needs.DIRECTORIES, HistoryTrials::scattered),
+            history("busy", Needs.DIRECTORIES, HistoryTrials::busy),
+            history("old-point", Needs.FAST_HOSTS, HistoryTrials::oldPoint),
             plan("link-cut", Needs.FAST_HOSTS, PlanTrials::linkCut),
             plan("witness-lost", Needs.FAST_HOSTS, PlanTrials::witnessLost),
             plan("recovery-witness", Needs.FAST_HOSTS, PlanTrials::recoveryWitness),
+            plan("thaw", Needs.FAST_HOSTS, PlanTrials::thaw),
             cost("large-disk", Needs.DIRECTORIES, CostTrials::largeDisk),
             cost("idle-vms", Needs.DIRECTORIES, CostTrials::idleVms));
 
@@ -57,6 +62,11 @@ record ReplicationCase(String name, Needs needs, BiConsumer<ReplicationLab, Site
 
     private static ReplicationCase plan(String name, Needs needs, Consumer<PlanTrials> trial) {
         return new ReplicationCase(name, needs, (lab, figures) -> trial.accept(new PlanTrials(lab, figures)));
+    }
+
+    private static ReplicationCase history(String name, Needs needs, Consumer<HistoryTrials> trial) {
+        return new ReplicationCase(
+                name, needs, (lab, figures) -> trial.accept(new HistoryTrials(lab, lab.sites(), figures)));
     }
 
     private static ReplicationCase cost(String name, Needs needs, Consumer<CostTrials> trial) {

@@ -48,6 +48,11 @@ final class SiteLinks {
         limit(KILOBITS);
     }
 
+    static void mend(String place, String other) {
+        Fabric.batch(List.of(
+                "link set " + port(List.of(place, other)) + " up", "link set " + port(List.of(other, place)) + " up"));
+    }
+
     /** The speed between the two sites, each way. */
     static void limit(int kilobits) {
         limit(port(List.of(EAST, WEST)), kilobits);

@@ -41,8 +41,14 @@ final class SitePlan {
     /** Sets the plan, and waits for a point of each guest. */
     void set(boolean witness) {
         guests.forEach(SiteGuest::boot);
+        put(witness, RPO_MILLIS / 1000);
+        awaitPoint();
+        requireTraits(guest().boot(), primary());
+    }
+
+    void put(boolean witness, int rpoSeconds) {
         Map<String, Object> plan =
-                new HashMap<>(Map.of("site", standby().name(), "witness", witness, "rpoSeconds", RPO_MILLIS / 1000));
+                new HashMap<>(Map.of("site", standby().name(), "witness", witness, "rpoSeconds", rpoSeconds));
         plan.put(
                 "groups",
                 List.of(Map.of("vms", guests.stream().map(SiteGuest::name).toList())));
@@ -50,8 +56,6 @@ final class SitePlan {
         // The least: these guests have no guest agent.
         plan.put("waitSeconds", 10);
         primary().api().put(path(), plan);
-        awaitPoint();
-        requireTraits(guest().boot(), primary());
     }
 
     /** Removes the plan, if it was set. */
@@ -199,7 +203,15 @@ final class SitePlan {
 
     /** Boots a copy of the newest point, which the oracle then judges. The copy is removed after {@code meanwhile}. */
     Boot drill(BiConsumer<Order, Boot> meanwhile) {
-        Order order = order(standby(), "test-failover", Map.of("keepSeconds", 3600));
+        return drill("", meanwhile);
+    }
+
+    /** @param before empty: the newest point */
+    Boot drill(String before, BiConsumer<Order, Boot> meanwhile) {
+        Order order = order(
+                standby(),
+                "test-failover",
+                before.isEmpty() ? Map.of("keepSeconds", 3600) : Map.of("keepSeconds", 3600, "before", before));
         sites.until(() -> oracle.copyAfter(order.at()).isPresent() || order.over(), order::describe);
         Boot copy = oracle.copyAfter(order.at())
                 .orElseThrow(() -> new LabException("the replica does not boot: " + order.describe()));

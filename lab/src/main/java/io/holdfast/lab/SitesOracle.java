@@ -35,6 +35,9 @@ final class SitesOracle {
     private final List<Span> spans = new ArrayList<>();
     private final Set<String> guarded = new HashSet<>();
     private final Set<Boot> mayEnd = new HashSet<>();
+    /** By the thawed boot: until when the other site may run its VM too. */
+    private final Map<Boot, Long> mayRunTwice = new HashMap<>();
+
     private final Map<String, Harm> found = new LinkedHashMap<>();
     private final Set<String> told = new HashSet<>();
 
@@ -193,6 +196,11 @@ final class SitesOracle {
         latest(vm).ifPresent(mayEnd::add);
     }
 
+    /** A person has thawed this boot against a failover. It must end by this instant. */
+    synchronized void mayRunTwice(Boot thawed, long until) {
+        mayRunTwice.put(thawed, until);
+    }
+
     synchronized Optional<Boot> latest(String vm) {
         return boots.values().stream().filter(boot -> boot.vm.equals(vm)).reduce((_, later) -> later);
     }
@@ -276,7 +284,7 @@ final class SitesOracle {
         List<Boot> successors =
                 later.stream().filter(next -> next.vm.equals(boot.vm)).toList();
         for (Boot next : successors) {
-            if (boot.lastAt() > next.at + READ_LATE_MILLIS) {
+            if (boot.lastAt() > Math.max(next.at + READ_LATE_MILLIS, mayRunTwice.getOrDefault(boot, 0L))) {
                 found.put(boot + " has written beside " + next, twice(boot.site, next.site));
             }
         }
@@ -289,7 +297,13 @@ final class SitesOracle {
     private void judge(Span older, Span newer) {
         boolean migration = older.host.site.equals(newer.host.site) && newer.traits.contains("incoming");
         long from = Math.max(older.from, newer.from);
-        if (older.vm.equals(newer.vm) && !migration && from < Math.min(older.until, newer.until)) {
+        boolean thawed = mayRunTwice.entrySet().stream()
+                .anyMatch(its -> its.getKey().vm.equals(older.vm)
+                        && its.getKey().site.equals(older.host.site)
+                        && !its.getKey().site.equals(newer.host.site)
+                        && its.getKey().at < older.until
+                        && older.until <= its.getValue());
+        if (older.vm.equals(newer.vm) && !migration && !thawed && from < Math.min(older.until, newer.until)) {
             found.put(
                     older.vm + " had QEMUs at " + older.host.site + " and " + newer.host.site + " at once, at " + from,
                     twice(older.host.site, newer.host.site));

@@ -33,9 +33,14 @@ final class SiteButtonsTest {
         Path shots = Files.createDirectories(Programs.here().home().resolve("lab/target/console-shots"));
         // Two host names, because a cookie knows no port.
         Map<String, String> environment = Map.of(
-                "HOLDFAST_SHOTS", shots.toString(),
-                "HOLDFAST_EAST", access("localhost", sites.east()),
-                "HOLDFAST_WEST", access("127.0.0.1", sites.west()));
+                "HOLDFAST_SHOTS",
+                shots.toString(),
+                "HOLDFAST_REPOSITORY",
+                LabPaths.INSIDE.management("east").resolve("repository").toString(),
+                "HOLDFAST_EAST",
+                access("localhost", sites.east()),
+                "HOLDFAST_WEST",
+                access("127.0.0.1", sites.west()));
 
         List<String> said = new ArrayList<>();
         try (ConsoleScript trials = new ConsoleScript(List.of(), LabPaths.INSIDE, "sites", environment)) {

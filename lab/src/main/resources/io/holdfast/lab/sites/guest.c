@@ -18,7 +18,8 @@ asm(".section .boot, \"ax\"\n"
     ".org 510; .word 0xaa55; .text");
 extern char tick[];
 
-enum { BLOCK = 4096, WORDS = BLOCK / 4, FIRST_BLOCK = 256, AT_ONCE = 64, BUFFER = 0x10000 };
+// A block has BLOCK bytes, and the places lie STRIDE sectors apart.
+enum { WORDS = BLOCK / 4, FIRST_SECTOR = 2048, AT_ONCE = STRIDE == 8 ? 64 : 1, BUFFER = 0x10000 };
 enum { SLOWEST_TICKS = 19 };
 enum { SERIAL = 0x3f8, ACPI_STATUS = 0x600, ACPI_ENABLE = 0x602, ACPI_CONTROL = 0x604, POWER_BUTTON = 0x100 };
 
@@ -93,7 +94,7 @@ static void part(int index, u32 address, u32 length, u16 flags) {
 
 static int transfer(Disk *disk, u32 write, u32 slot, u32 blocks) {
   choose(disk);
-  disk->header[0] = write, disk->header[2] = (FIRST_BLOCK + slot) * (BLOCK / 512), disk->header[3] = 0;
+  disk->header[0] = write, disk->header[2] = FIRST_SECTOR + slot * STRIDE, disk->header[3] = 0;
   part(0, (u32)disk->header, 16, 1);
   part(1, BUFFER, blocks * BLOCK, write ? 1 : 3);
   part(2, (u32)&disk->status, 1, 2);
