@@ -197,11 +197,12 @@ record HistoryTrials(ReplicationLab lab, TwoSites sites, SitesFigures figures) {
                 .orElseThrow()
                 .path("name")
                 .asText();
-        sites.oracle().mayEnd(guest.name());
+        powerOff(guest);
         Operator.typeAtSite(
                 guest.site(),
-                "snapshot revert " + guest.name() + " " + snapshot + " --restart --before " + mark.at(),
+                "snapshot revert " + guest.name() + " " + snapshot + " --before " + mark.at(),
                 ExitCode.OK);
+        guest.site().api().post(guest.path() + "/actions/start", Map.of());
         sites.until(() -> guest.boot() != former, () -> "the guest does not boot after the revert");
         mark.judge(guest.boot(), figures);
         guest.awaitWriting();
