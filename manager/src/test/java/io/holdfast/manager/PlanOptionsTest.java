@@ -241,4 +241,18 @@ class PlanOptionsTest {
                     .endsWith(target == b ? "10.1.0.5=10.2.0.5" : "10.2.0.5=10.1.0.5");
         }
     }
+
+    @Test
+    void aChangeNamesTheMembersThatAreGone() {
+        String vm = sites.runningVm(a);
+        String gone = sites.runningVm(a);
+        String both = "{'site': 'b', 'groups': [{'vms': ['%s', '%s']}]}".formatted(vm, gone);
+        a.must("PUT", "/recovery-plans/" + vm, both);
+        a.finish("POST", "/vms/" + gone + "/actions/stop", "{'force': true}");
+        a.must("DELETE", "/vms/" + gone + "?disks=true", "");
+
+        assertThat(a.send("PUT", "/recovery-plans/" + vm, both).body().toString())
+                .contains("remove-vm " + vm + " " + gone);
+        assertThat(set(vm, "").status()).isEqualTo(200);
+    }
 }

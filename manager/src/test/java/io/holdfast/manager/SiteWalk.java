@@ -243,12 +243,13 @@ final class SiteWalk {
         return "";
     }
 
-    private void takeOut(SiteWalkDesk desk, String vm) {
-        if (desk.outcome(desk.setPlan(desk.members().stream()
-                                .filter(each -> !each.equals(vm))
-                                .toList()))
-                        .contains("force the removal")
-                && desks.size() == 1) {
+    private void takeOut(SiteWalkDesk desk, String... names) {
+        String said = desk.outcome(desk.setPlan(desk.members().stream()
+                .filter(each -> !List.of(names).contains(each))
+                .toList()));
+        if (said.contains("Take them out first")) {
+            takeOut(desk, said.replaceFirst(".*remove-vm shop ", "").split(" "));
+        } else if (said.contains("force the removal") && desks.size() == 1) {
             desk.ask("DELETE", PLAN + "?force=true", "");
         }
     }

@@ -257,13 +257,20 @@ record PlanEdits(Sites sites, PeerLine line, PlanView view, Predicate<String> is
     /** By their names in the plan. A name that no VM has now keeps its meaning. */
     private Map<String, Vm> vms(RecoveryPlan asked, ClusterLoop loop, @Nullable Plan before) {
         Map<String, Vm> vms = new LinkedHashMap<>();
+        List<String> absent = new ArrayList<>();
         for (String name : asked.vms()) {
-            Vm renamed = before == null
-                            || before.state().vms().values().stream()
-                                    .anyMatch(vm -> vm.name().equals(name))
-                    ? null
-                    : Lineage.member(before.settings().lineages().getOrDefault(name, ""), before.members())
-                            .orElse(null);
+            Vm renamed = null;
+            if (before != null
+                    && before.state().vms().values().stream()
+                            .noneMatch(vm -> vm.name().equals(name))) {
+                renamed = Lineage.member(before.settings().lineages().getOrDefault(name, ""), before.members())
+                        .orElse(null);
+                if (renamed == null && before.settings().vms().contains(name)) {
+                    // It was deleted, or the failover came before its replica was made.
+                    absent.add(name);
+                    continue;
+                }
+            }
             Vm vm = renamed == null ? sites.frame().directory().vm(name).thing() : renamed;
             if (!loop.state().vms().containsKey(vm.id())) {
                 throw SiteText.ONE_CLUSTER.refusal(name);
@@ -274,6 +281,9 @@ record PlanEdits(Sites sites, PeerLine line, PlanView view, Predicate<String> is
             }
             RecoveryPlanJson.require(!vms.containsValue(vm) && !vm.disks().isEmpty(), "groups", "db1; web1, web2");
             vms.put(name, vm);
+        }
+        if (!absent.isEmpty()) {
+            throw SiteText.refusalWith(404, SiteText.MEMBERS_ABSENT.of(asked.name(), String.join(" ", absent)));
         }
         return vms;
     }

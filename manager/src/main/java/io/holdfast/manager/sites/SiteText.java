@@ -240,6 +240,9 @@ enum SiteText {
     ALL_EXCLUDED(
             "All disks of {0} would be excluded. Keep one, or take the VM out of the plan.",
             "{0} 的所有磁盘都将被排除。请至少保留一块，或将该虚拟机移出计划。"),
+    MEMBERS_ABSENT(
+            "The plan names VMs that this site does not have. Take them out first: holdfast recovery-plan remove-vm {0} {1}",
+            "计划中包含本站点不存在的虚拟机。请先将其移出：holdfast recovery-plan remove-vm {0} {1}"),
     EXCLUDES_NOTHING(
             "{0} does not answer, or is too old to exclude disks. Upgrade it, or exclude none.",
             "{0} 没有应答，或版本过旧而无法排除磁盘。请升级，或不排除任何磁盘。"),
