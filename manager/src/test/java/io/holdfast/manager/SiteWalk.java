@@ -64,6 +64,8 @@ final class SiteWalk {
         }
         log.add("the advice is followed at "
                 + desks.stream().map(desk -> desk.name).toList());
+        pass(3);
+        desks.forEach(SiteWalk::adoptIfRestored);
         sites.cutLink(lost);
         pass(3);
         // Without a loss or a deletion, some site must have whole disks, whatever the sites say.
@@ -184,10 +186,29 @@ final class SiteWalk {
         }
     }
 
+    /** Until then, a restored manager does not answer its peer. */
+    private static void adoptIfRestored(SiteWalkDesk desk) {
+        List<String> unknown = new ArrayList<>();
+        while (desk.alarms().contains("alarm-old-") && unknown.size() < STEPS) {
+            String said = desk.outcome(desk.ask(
+                    "POST", "/clusters/default/actions/adopt", "{'cluster': 'default', 'without': " + unknown + "}"));
+            if (!said.contains("--without ")) {
+                return;
+            }
+            unknown.add(said.replaceFirst(".*--without ([0-9a-f-]+).*", "'$1'"));
+        }
+    }
+
     private void followAlarms(SiteWalkDesk desk) {
+        adoptIfRestored(desk);
         String alarms = desk.alarms();
-        if (alarms.contains("alarm-old-")) {
-            desk.outcome(desk.ask("POST", "/clusters/default/actions/adopt", "{'cluster': 'default'}"));
+
+        if (alarms.contains("HA is paused in this cluster; resume it")) {
+            desk.ask("PATCH", "/clusters/default", "{'haMode': 'active'}");
+        }
+        if (alarms.contains("Fail over here")
+                && desk.outcome(desk.confirmed("failover", "")).contains("without a proof")) {
+            desk.outcome(desk.confirmed("failover", WITHOUT_PROOF));
         }
         if (alarms.contains("alarm-home-unconfirmed") && desks.size() == 1) {
             desk.confirmed("confirm-home", "");

@@ -11,6 +11,7 @@ import io.holdfast.manager.sites.checks.PlanCheck;
 import io.holdfast.manager.sites.verification.Verified;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
+import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.peersite.SiteWord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,6 +86,7 @@ record PlanView(Sites sites, SiteLeases leases) {
         Sights sights = sites.sights();
         return Stream.of(
                         ofPeer(sights, plan),
+                        forgotFailover(sites, plan) ? SiteText.NO_PRIMARY.of(plan.name(), plan.peer()) : null,
                         plan.paused() ? SiteText.PAUSED.of(plan.name()) : null,
                         sights.trouble(plan.id()),
                         !plan.home().here()
@@ -99,6 +101,17 @@ record PlanView(Sites sites, SiteLeases leases) {
                         plan.stored().ending() ? SiteText.ENDING.of(plan.name(), plan.peer()) : null)
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /** As when this manager was restored from a backup that is older than its failover. */
+    private static boolean forgotFailover(Sites sites, Plan plan) {
+        PlanWord peer = sites.sights().word(plan);
+        return !plan.home().here()
+                && sites.sights().hears(plan)
+                && !peer.getPrimary()
+                && peer.getHome() > plan.home().number()
+                && TakeOver.given(plan, peer) == null
+                && sites.records().moving(plan.id()) == null;
     }
 
     /** What may be meant as it is, and so raises no alarm. */

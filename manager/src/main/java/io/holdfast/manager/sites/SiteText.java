@@ -240,6 +240,9 @@ enum SiteText {
     ALL_EXCLUDED(
             "All disks of {0} would be excluded. Keep one, or take the VM out of the plan.",
             "{0} 的所有磁盘都将被排除。请至少保留一块，或将该虚拟机移出计划。"),
+    NO_PRIMARY(
+            "Neither site is the primary: {1} knows of a failover that this site's database lacks. Fail over here: holdfast recovery-plan failover {0}",
+            "两个站点都不是主站点：{1} 记录了一次故障切换，而本站点的数据库中没有。请在本站点执行：holdfast recovery-plan failover {0}"),
     MEMBERS_ABSENT(
             "The plan names VMs that this site does not have. Take them out first: holdfast recovery-plan remove-vm {0} {1}",
             "计划中包含本站点不存在的虚拟机。请先将其移出：holdfast recovery-plan remove-vm {0} {1}"),
