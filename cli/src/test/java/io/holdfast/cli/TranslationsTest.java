@@ -91,6 +91,8 @@ class TranslationsTest {
     private static List<String> links(Page page) {
         return found(page.text(), "]\\(([^)]+)\\)").stream()
                 .map(link -> page.target(link).orElse(link.replace("../", "")))
+                // A picture may show the console in Chinese.
+                .map(target -> target.replace("-zh-dark.webp", ".webp"))
                 .filter(target -> !target.equals(page.path()))
                 .toList();
     }
