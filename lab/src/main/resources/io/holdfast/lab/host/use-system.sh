@@ -28,7 +28,11 @@ if [ -n "$system" ]; then
   for file in /etc/{hosts,localtime,machine-id,java-*}; do [ ! -e "$file" ] || cp -a "$file" "$changes/etc/"; done
 fi
 overlay etc
-[ -z "$system" ] || mount --bind -o ro "$system/usr" /usr
+if [ -n "$system" ]; then
+  # A mount can't become read-only while a reader updates an access time on it, and the lab already runs programs of /usr.
+  mount --bind -o ro "$system/usr" "$system/usr"
+  mount -n --move "$system/usr" /usr
+fi
 overlay var
 for name in "${!kept[@]}"; do
   mkdir -p "$name"
