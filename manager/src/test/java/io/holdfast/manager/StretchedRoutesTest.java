@@ -116,7 +116,7 @@ class StretchedRoutesTest {
             cluster.host("host1").unmounted = true;
             cluster.host("host2").reportsLate = true;
             agents.advance(Duration.ofSeconds(65));
-            assertThat(manager.get("/alarms").body().toString()).contains("Site south is silent");
+            assertThat(manager.get("/alarms").body().toString()).contains("Site south does not respond");
 
             cluster.host("host1").unmounted = false;
             agents.advance(Duration.ofSeconds(2));

@@ -295,13 +295,13 @@ public enum Message implements Wording {
 
     // Waiting reasons
     WAIT_NO_PROOF(
-            "host {0} is not proven isolated from its disks yet; all proofs go on being sought",
+            "host {0} is not proven isolated from its disks yet, so a restart elsewhere could corrupt them; fencing is still being tried",
             "尚未证明主机 {0} 已与磁盘隔离；仍在继续获取各种证明"),
     WAIT_PATIENCE(
-            "host {0} may only be cut off; its guests are kept until the patience is over",
+            "host {0} may only be cut off from the network; HA waits for it to return before it restarts its VMs elsewhere",
             "主机 {0} 可能只是网络中断；在容忍时间结束前保留其虚拟机"),
     WAIT_NOT_RESTARTED(
-            "its guest may be parked on host {0}, and is kept because it would not be restarted. To give it up: holdfast vm stop --force {1}",
+            "its guest may be parked (paused in memory) on host {0}, and is kept because HA would not restart it. To power it off: holdfast vm stop --force {1}",
             "其可能被冻结在主机 {0} 上，因不会被重启而予以保留。如需放弃：“holdfast vm stop --force {1}”"),
     WAIT_NO_HEALTHY_HOST("no healthy host may take it", "没有健康的主机可以接收它"),
     WAIT_NO_HOST_REACHES_DATASTORE("no healthy host holds a lease on datastore {0}", "没有健康的主机持有数据存储 {0} 上的租约"),
@@ -326,13 +326,13 @@ public enum Message implements Wording {
     WAIT_BOOT_STORM("the hosts that may take it are busy starting others", "可接收它的主机正在启动其他虚拟机"),
     WAIT_START_OVERDUE("{0} has not confirmed the start; check libvirtd there", "{0} 迟迟未确认启动，请检查该主机的 libvirtd"),
     WAIT_HOSTS_BOOT("the cluster is coming up; more hosts are awaited for a minute", "集群正在恢复，等待其余主机上线（最多一分钟）"),
-    WAIT_WRITES_IN_FLIGHT("writes of its last run may still be on their way", "上一次运行的写入可能尚未落盘"),
+    WAIT_WRITES_IN_FLIGHT("writes from before it stopped may still be on their way to the storage", "上一次运行的写入可能尚未落盘"),
     WAIT_FILE_LOCKS("the NFS server still keeps the locks of its former host", "NFS 服务器仍保留着其原主机的文件锁"),
     WAIT_DEPENDENCY("it starts after {0}, which is not ready", "须等待 {0} 就绪后再启动"),
     WAIT_HIGHER_PRIORITY("virtual machines of higher priority go first", "先启动优先级更高的虚拟机"),
     WAIT_HA_PAUSED("HA is paused in this cluster; resume it", "本集群的高可用已暂停；请恢复"),
     WAIT_FROZEN(
-            "it is frozen with host {0} and starts when that is back; enable the host to start it elsewhere",
+            "it was stopped for the shutdown of host {0} and starts when that host is back; enable the host to start it elsewhere",
             "随主机 {0} 一起冻结，待主机恢复后启动；如需在其他主机上启动，请启用该主机"),
     WAIT_NOT_AT_HOME("this site is not its primary site", "本站点不是它的主站点"),
     WAIT_KEY_LOCKED("its key is locked; see \"holdfast encryption show\"", "其密钥已锁定，请查看 \"holdfast encryption show\""),
@@ -385,7 +385,7 @@ public enum Message implements Wording {
             "主机 {0} 已被隔离关机，且保持关机：{1}。请查明原因，然后执行：“holdfast host power-on {0}”"),
     ALARM_MANAGER_SIDE(
             ERROR,
-            "Most hosts vanished at once; no host is fenced. Check the manager's own network.",
+            "The manager has lost contact with most hosts at once, so it suspects its own connection; no host is fenced. Check the manager's own network.",
             "大多数主机同时失联，不隔离任何主机。请检查管理节点自身的网络。"),
     ALARM_DATABASE(
             ERROR,
@@ -394,7 +394,7 @@ public enum Message implements Wording {
     ALARM_VM_DOWN(ERROR, "{0} is down: {1}", "{0} 未运行：{1}"),
     ALARM_NO_WATCHDOG(
             WARNING,
-            "Host {0} has no armed watchdog, or one that resets it too late: if the host dies, its expired lease does not prove that its virtual machines have ended.",
+            "Host {0} has no armed watchdog, or one that resets it too late. If the host fails, HA cannot rely on it to fence itself, so the restart of its virtual machines may have to wait.",
             "主机 {0} 没有启用看门狗，或看门狗重置过慢：主机宕机后，租约过期不能证明其虚拟机已停止。"),
     ALARM_HARDWARE(WARNING, "Host {0} may soon fail: {1}.", "主机 {0} 可能即将故障：{1}。"),
     ALARM_OTHER_ARCHITECTURE(
@@ -412,7 +412,7 @@ public enum Message implements Wording {
     ALARM_NFS_UNSAFE(WARNING, "Host {0} has mounted datastore {1} unsafely: {2}.", "主机 {0} 挂载数据存储 {1} 的方式不安全：{2}。"),
     ALARM_DATASTORE_COPIES(
             ERROR,
-            "There are two copies of datastore {0}. Its address leads {1} to another one than the lease or the other hosts use. Guests run on, and none crosses between the copies. Give every host the storage with the latest data. If the alarm stays, restart holdfast-keeper on the hosts that you have changed.",
+            "There are two copies of datastore {0}, such as an original and its clone. On {1}, its address leads to a different copy than before, or than on the other hosts. Guests keep running, and none is moved between the copies. Connect every host to the copy with the latest data. If the alarm stays, restart holdfast-keeper on the hosts that you have changed.",
             "数据存储 {0} 存在两份副本：{1} 按其地址访问到的，与租约或其他主机所用的不是同一份。虚拟机继续运行，但不会跨副本迁移或重启。请让每台主机都使用含最新数据的那份存储；若告警仍在，请在改动过的主机上重启 holdfast-keeper。"),
     ALARM_SAN_METADATA(
             WARNING,
@@ -444,7 +444,7 @@ public enum Message implements Wording {
             "主机 {1} 收到强制停止 {0} 的命令已有 30 秒，仍未确认其已停止。确认之前，该虚拟机无法重新启动。请检查该主机的存储和状态目录。"),
     ALARM_LEASE_PROFILE(
             WARNING,
-            "Host {0} has not taken the cluster's lease profile, so the longer times count for it. Check its watchdog and the version of its agent.",
+            "Host {0} has not applied the cluster's new lease profile (the time-outs of its storage heartbeat), so HA uses the longer of the old and new time-outs for it. Check its watchdog and the version of its agent.",
             "主机 {0} 尚未采用集群的租约配置，仍按较长的时间计算。请检查其看门狗和代理版本。"),
     ALARM_TWO_MACHINES(
             ERROR,
@@ -452,15 +452,15 @@ public enum Message implements Wording {
             "有两台机器自称是主机 {0}。已登记：机器 {1}，启动标识 {2}，地址 {3}。已拒绝：机器 {4}，启动标识 {5}，地址 {6}。没有虚拟机因此被结束。请关闭错误的那台。若要用被拒绝的机器替换已登记的机器：请关闭已登记的机器，待 {0} 上不再有虚拟机后，重新注册 {0}。"),
     ALARM_OLD_EPOCH(
             ERROR,
-            "The manager's database is old: host {0} has obeyed epoch {1}, this database knows epochs up to {2}. HA is paused, and nothing is started, stopped or fenced. Put the newest database back, or adopt what runs: \"holdfast cluster adopt\".",
+            "The manager's database is old, as after a restore from a backup: host {0} has taken commands from a later manager (epoch {1}; the database ends at epoch {2}). HA is paused, and nothing is started, stopped or fenced. Restore the newest database, or update this one from what runs on the hosts: \"holdfast cluster adopt\".",
             "管理节点的数据库不是最新的：主机 {0} 已服从过任期 {1}，而此数据库只记录到任期 {2}。高可用已暂停，不会启动或停止虚拟机，也不会隔离主机。请恢复最新的数据库，或接管正在运行的虚拟机：\"holdfast cluster adopt\"。"),
     ALARM_OLD_COMMIT(
             ERROR,
-            "The manager's database is old: host {0} has heard of changes that it does not hold. HA is paused, and nothing is started, stopped or fenced. Put the newest database back, or adopt what runs: \"holdfast cluster adopt\".",
+            "The manager's database is old, as after a restore from a backup: host {0} has received changes that are missing from it. HA is paused, and nothing is started, stopped or fenced. Restore the newest database, or update this one from what runs on the hosts: \"holdfast cluster adopt\".",
             "管理节点的数据库不是最新的：主机 {0} 收到过的变更在此数据库中不存在。高可用已暂停，不会启动或停止虚拟机，也不会隔离主机。请恢复最新的数据库，或接管正在运行的虚拟机：\"holdfast cluster adopt\"。"),
     ALARM_OLD_RUN(
             ERROR,
-            "The manager's database is old: on host {0} there is run {2} of {1}, which this database never gave out. HA is paused, and nothing is started, stopped or fenced. Put the newest database back, or adopt what runs: \"holdfast cluster adopt\".",
+            "The manager's database is old, as after a restore from a backup: it has no record that {1} was started on host {0} (start number {2}). HA is paused, and nothing is started, stopped or fenced. Restore the newest database, or update this one from what runs on the hosts: \"holdfast cluster adopt\".",
             "管理节点的数据库不是最新的：主机 {0} 上有 {1} 的第 {2} 次运行，而此数据库中没有这次运行的记录。高可用已暂停，不会启动或停止虚拟机，也不会隔离主机。请恢复最新的数据库，或接管正在运行的虚拟机：\"holdfast cluster adopt\"。"),
     DATABASE_ADOPTED(
             WARNING,
@@ -472,16 +472,19 @@ public enum Message implements Wording {
             "账户、密码和 API 令牌均为备份时的状态。此后删除的又重新生效：请再次删除。"),
     ALARM_STRANGER(
             WARNING,
-            "Host {0} is not in the inventory, but {1}. It was removed, or it joined after the backup that was put back. Shut its guests down there, then take Holdfast off it or let it join anew.",
+            "Host {0} is not in the inventory, but {1}. It was removed, or it joined after the backup from which the manager was restored. Shut down its guests on that host, then uninstall Holdfast there or join the host again.",
             "主机 {0} 不在清单中，但{1}。它已被移除，或是在所恢复的备份之后加入的。请在该主机上关闭其客户机，然后卸载 Holdfast 或让它重新加入。"),
-    ALARM_VM_UNVERIFIED(WARNING, "{0} is unverified and does not start: {1}.", "{0} 未经核对，不会启动：{1}。"),
+    ALARM_VM_UNVERIFIED(
+            WARNING,
+            "{0} is unverified and does not start, because its stored configuration may be out of date: {1}.",
+            "{0} 未经核对，其保存的配置可能已过时，因此不会启动：{1}。"),
     ALARM_VM_OUTDATED(
             WARNING,
-            "The record of {0} is out of date: {1}. Delete it, or correct it and accept it: \"holdfast vm accept\".",
+            "The stored configuration of {0} is out of date: {1}. Delete the VM, or correct its configuration and confirm it with \"holdfast vm accept\".",
             "{0} 的记录已过时：{1}。请删除它，或更正后确认：\"holdfast vm accept\"。"),
     ALARM_VM_LEFT_OUT(
             WARNING,
-            "Host {0} runs virtual machine {1}, which the adoption left out. Nothing protects it. Shut its guest down, and create it anew with its disks.",
+            "Host {0} runs virtual machine {1}, which was left out of the inventory when the manager was restored. HA does not protect it. Shut its guest down, and create the VM again with its existing disks.",
             "主机 {0} 上运行着接管时被略过的虚拟机 {1}，它不受保护。请关闭其客户机，再用原来的磁盘重新创建。"),
     VM_CORRECTED("The record of {0} was corrected: {1}.", "{0} 的记录已更正：{1}。"),
     VM_LEFT_STOPPED(
@@ -491,7 +494,7 @@ public enum Message implements Wording {
     ALARM_BMC(WARNING, "The BMC of host {0}: {1}", "主机 {0} 的 BMC：{1}"),
     ALARM_POWER_CONTRADICTED(
             ERROR,
-            "The BMC of host {0} says that its power is off, but host {1} reports that it lives. The BMC is not believed until it says on, or is set anew: check its address and wiring.",
+            "The BMC of host {0} says that its power is off, but host {1} sees that it is running. The BMC is not trusted for fencing until it reports power on, or is configured again: check its address and wiring.",
             "主机 {0} 的 BMC 报告电源已关闭，但主机 {1} 上报它仍然存活。在该 BMC 报告已开启或重新设置之前，不再采信其结果：请检查 BMC 的地址和接线。"),
     ALARM_BMC_SWAPPED(
             ERROR,
@@ -499,7 +502,7 @@ public enum Message implements Wording {
             "为主机 {0} 设置的 BMC 实际属于主机 {1}，已停用。请更正主机 {0} 的 BMC 地址。"),
     ALARM_POWER_OFF_HIT(
             ERROR,
-            "A power-off meant for host {0} seems to have hit host {1}, which went silent with it. The BMC of host {0} is not used until it is set anew: check the BMC addresses of both hosts.",
+            "Fencing of host {0} seems to have powered off host {1} instead, which stopped responding at that moment. The BMC of host {0} is not used until it is configured again: check the BMC addresses of both hosts.",
             "发给主机 {0} 的关机命令似乎关闭了主机 {1}，后者随即失联。在重新设置之前，不再使用主机 {0} 的 BMC：请检查两台主机的 BMC 地址。"),
     ALARM_UPLINK(
             ERROR,
@@ -531,14 +534,19 @@ public enum Message implements Wording {
             "主机 {0} 无法使用数据存储 {1}。请检查是否已挂载或已登录。主机报告：{2}"),
     ALARM_PARKED(
             ERROR,
-            "Host {0} has parked guests, because it lost both its storage and the manager. They go on when it has both again.",
+            "Host {0} has parked guests (paused them in memory), because it lost its connections to both the storage and the manager. They resume when both are back.",
             "主机 {0} 同时失去了存储和管理节点，已冻结其虚拟机。两者恢复后虚拟机将继续运行。"),
-    ALARM_SITE_LEG_LOST(WARNING, "The site lease of {0} has lost a leg. {1}", "{0} 的站点租约失去了一个授予方。{1}"),
+    ALARM_SITE_LEG_LOST(
+            WARNING,
+            "A host of recovery plan {0} has lost contact with the standby site or the site witness. If it loses both, the plan's guests on it are frozen. {1}",
+            "{0} 的站点租约失去了一个授予方。如果主机与备站点和站点见证均失联，其上属于该计划的客户机将被冻结。{1}"),
     ALARM_SITE_FROZEN(
-            ERROR, "Guests are frozen without their site lease: {0}, such as {1}.", "{0} 个客户机因失去站点租约而被冻结，例如 {1}。"),
+            ERROR,
+            "Guests are frozen to prevent a split brain, because neither the standby site nor the site witness renews their permission to run (the site lease). Guests affected: {0}, such as {1}.",
+            "备站点和站点见证均未续期站点租约，为防止脑裂，{0} 个客户机已被冻结，例如 {1}。"),
     ALARM_REPLICA_WITHOUT_PLAN(
             WARNING,
-            "Replicas have lost their recovery plan: {0}, such as {1}. Their points stay. Recover or delete them.",
+            "Replicas that no longer belong to a recovery plan: {0}, such as {1}. Their recovery points are kept. Recover or delete these replicas.",
             "{0} 个容灾副本已不属于任何恢复计划，例如 {1}。其恢复点仍然保留。请恢复或删除它们。"),
     REPLICA_DIFFERED(
             WARNING,
@@ -546,7 +554,7 @@ public enum Message implements Wording {
             "{0} 的容灾副本与源不一致，正在修复：{1}。"),
     ALARM_REPLICA_DIFFERED(
             WARNING,
-            "The replica of {0} differed from its source: {2}. Its earlier points may be wrong. Verify the plan {1} again at its primary site.",
+            "The replica of {0} differed from its source: {2}. Its earlier recovery points may be corrupt. Verify the plan {1} again at its primary site.",
             "{0} 的容灾副本曾与源不一致：{2}。其较早的恢复点可能有误。请在主站点再次校验计划 {1}。"),
     ALARM_REPLICA_NOT_VERIFIED(
             WARNING,
@@ -558,23 +566,29 @@ public enum Message implements Wording {
             "{0} 同时在本站点和对端站点 {1} 运行，两者的数据正在分叉。请停止其中一台。"),
     ALARM_SITE_LEASE_UNKNOWN(
             ERROR,
-            "Guests run under the site lease {0}, whose plan this manager lacks. They freeze without its witness.",
+            "Guests run under the site lease {0} (a site witness's permission to run), but its recovery plan is missing from this manager's database. They are frozen if that witness becomes unreachable.",
             "有客户机在站点租约 {0} 下运行，但本管理节点没有对应的计划。失去站点见证后它们将被冻结。"),
-    ALARM_STAYS_PARKED(ERROR, "{0} stays parked on host {1}: {2}.", "{0} 在主机 {1} 上仍处于冻结状态：{2}。"),
+    ALARM_STAYS_PARKED(
+            ERROR,
+            "{0} stays parked on host {1} (paused in memory since an outage): {2}.",
+            "{0} 在主机 {1} 上仍处于冻结状态：{2}。"),
     ALARM_PARTITIONED(
             WARNING,
-            "Host {0} lives, but its reports do not reach the manager; it is managed through the storage mailbox. Check its management network, and its clock.",
+            "Host {0} is running, but its reports do not reach the manager; commands are sent to it through the shared storage instead. Check its management network and its clock.",
             "主机 {0} 存活，但上报无法到达管理节点，现通过存储信箱管理。请检查其管理网络和时钟。"),
     ALARM_AGENT_DOWN(WARNING, "The agent of host {0} does not answer.", "主机 {0} 的代理无应答。"),
     ALARM_HA_FREEZE(
             WARNING,
-            "HA is paused (freeze): nothing is started, stopped, migrated or forced by itself, and what operators ask for waits. All of it follows when HA resumes.",
+            "HA is paused (freeze): nothing is started, stopped, migrated or fenced automatically, and operators' requests are queued. All of this is carried out when HA resumes.",
             "高可用已暂停（freeze）：不会自动启动、停止、迁移或强制关机，操作员的请求也会等待；恢复后依次执行。"),
     ALARM_HA_IGNORE(
             WARNING,
             "HA is paused (ignore): nothing is started, stopped, migrated or forced by itself; operators start, stop and migrate virtual machines by hand. What failed is recovered when HA resumes.",
             "高可用已暂停（ignore）：不会自动启动、停止、迁移或强制关机；由操作员手动启动、停止和迁移虚拟机。期间的故障在恢复高可用后处理。"),
-    ALARM_BRAKE(WARNING, "The brake holds forced power-off.", "熔断已触发，强制关机暂停。"),
+    ALARM_BRAKE(
+            WARNING,
+            "Fencing by power-off is suspended, because too many hosts have failed or were fenced in a short time.",
+            "短时间内故障或被隔离的主机过多，熔断已触发，强制关机暂停。"),
     ALARM_SHUTDOWN_IGNORED(
             WARNING,
             "{0} on host {1} has not shut down within {2} s, and runs on. Shut it down from inside, or cut its power: holdfast vm stop --force {0}",
@@ -597,7 +611,7 @@ public enum Message implements Wording {
             "恢复计划 {0} 无法按现状恢复其全部虚拟机。请查看 \"holdfast recovery-plan list\"。"),
     ALARM_VM_BACKUP_UNFROZEN(
             WARNING,
-            "The guest agent of {0} has not frozen it for policy {1}. The backup looks as after a power cut.",
+            "The guest agent of {0} did not quiesce its file systems for backup policy {1}. The backup is only crash-consistent, as after a power cut.",
             "按策略 {1} 备份时，{0} 的客户机代理未能静默文件系统。该备份相当于断电后的状态。"),
     ALARM_REPOSITORY_DAMAGED(
             ERROR, "Repository {0} is damaged, and new backups may be spoilt too: {1}", "备份仓库 {0} 已损坏，新备份也可能受到影响：{1}"),
@@ -609,12 +623,15 @@ public enum Message implements Wording {
             ERROR,
             "Backups in repository {0} that can't be restored: {1}. No room is freed there until they are deleted.",
             "备份仓库 {0} 中有 {1} 个备份无法恢复。删除这些备份之前，仓库不会释放空间。"),
-    ALARM_READ_BACK_FAILED(WARNING, "Repository {0} can't be read back: {1}", "无法回读备份仓库 {0}：{1}"),
+    ALARM_READ_BACK_FAILED(
+            WARNING, "The backups in repository {0} can't be read back for verification: {1}", "无法回读备份仓库 {0}：{1}"),
     ALARM_READ_BACK_OVERDUE(
-            WARNING, "Nothing of repository {0} has been read back for three days.", "备份仓库 {0} 已有三天未进行回读校验。"),
+            WARNING,
+            "No backup data in repository {0} has been read back for verification for three days.",
+            "备份仓库 {0} 已有三天未进行回读校验。"),
     ALARM_BACKUP_PIN(
             WARNING,
-            "Another site could delete the backup that volume {0} still needs, because it can't be pinned: {1}",
+            "Volume {0} is still being restored from a backup that can't be pinned (locked against deletion), so another site could delete that backup: {1}",
             "卷 {0} 仍依赖的备份无法锁定，可能被其他站点删除：{1}"),
     ALARM_BACKUP_PRUNE(WARNING, "Old backups in repository {0} can't be deleted: {1}", "无法清理备份仓库 {0} 中的过期备份：{1}"),
     ALARM_SNAPSHOT_PLAN(WARNING, "The regular snapshots of {0} can't be taken: {1}", "无法为 {0} 创建定期快照：{1}"),
@@ -648,7 +665,7 @@ public enum Message implements Wording {
             "卷 {0} 正在等待数据存储 {1} 腾出空间。在此期间，被复制磁盘所属的虚拟机无法启动。请腾出空间，或删除 {2} 以放弃复制。"),
     ALARM_IMPORT_SOURCE_RAN(
             ERROR,
-            "The original of {0} was started or changed in vSphere while its disks were being copied. The copy is stopped, and the guest pauses at the first block that it lacks. Choose one of the two: see \"If the original is started\" in the manual.",
+            "The original of {0} was started or changed in vSphere while its disks were being copied. The copy is stopped, and the guest here pauses when it reads a block that was not copied. Decide which of the two VMs to keep: see \"If the original is started\" in the manual.",
             "{0} 的磁盘仍在复制时，其原虚拟机在 vSphere 中被启动或修改。复制已停止，客户机读到缺少的数据块时将暂停。请在两者中保留一个：见手册中的 \"If the original is started\"。"),
     ALARM_IMPORT_HELD_UP(
             ERROR, "The import of {0} is held up, and keeps what it has copied. {1}", "{0} 的导入受阻，已复制的数据仍然保留。{1}"),
@@ -668,7 +685,7 @@ public enum Message implements Wording {
             "主机 {0} 通往数据存储 {1} 的部分路径已中断：{2}。请修复。"),
     ALARM_NO_LOCK_OUT(
             WARNING,
-            "Datastore {0} can't lock out {1}, so a failover would wait for the BMC or the lease. For the reason see: {2}",
+            "Datastore {0} can't lock out {1} (fencing at the storage), so a failover would have to wait for the BMC, or for the storage heartbeat to time out. For the reason see: {2}",
             "数据存储 {0} 无法隔离 {1}，故障切换将等待 BMC 或租约。原因见：{2}"),
     ALARM_LAST_PATH(
             WARNING,
@@ -740,11 +757,11 @@ public enum Message implements Wording {
             "{0} 请求执行 \"{1}\"，该操作需要两人确认。另一位有权限的人员在一小时内提出同样的请求后即会执行。"),
     ALARM_GLASS_BROKEN(
             WARNING,
-            "Root gave \"{0}\" alone, although it takes two people. The reason given: {1}",
+            "Root used the emergency override to run \"{0}\" without the required approval of two people. The reason given: {1}",
             "root 独自发出了本需两人确认的 \"{0}\"。所述原因：{1}"),
     ALARM_ROLE_GIVEN(
             WARNING,
-            "{0} gave account {1} a role, a password or a sign-in link. It may act as {2}, which {0} may not. Ask the person behind {1} whether that was wanted.",
+            "Possible privilege escalation: {0} gave account {1} a role, a password or a sign-in link. That account may act as {2}, which {0} may not. Ask the owner of {1} whether that was intended.",
             "{0} 为账号 {1} 设置了角色、密码或登录链接。该账号可行使 {2} 的权限，而 {0} 没有该权限。请向 {1} 本人核实。"),
     ALARM_DISK_FULL(
             WARNING,
@@ -776,7 +793,7 @@ public enum Message implements Wording {
             "数据存储 {0} 目前仅依靠一个站点：另一站点已失联或仍在同步。请恢复该站点，期间不要关闭任何存储主机。"),
     ALARM_LEADER_CUT_OFF(
             ERROR,
-            "Site {0} is silent, and {1} virtual machines have no storage at the leader's site. Mend the link, or see \"holdfast help stretched-cluster\".",
+            "Site {0} does not respond, and {1} virtual machines have no storage at the site of the active manager. Repair the link between the sites, or see \"holdfast help stretched-cluster\".",
             "站点 {0} 失联，且有 {1} 台虚拟机在主管理节点所在站点无法访问存储。请修复链路，或参阅 \"holdfast help stretched-cluster\"。"),
     ALARM_CEPH_PAUSE(
             ERROR,
@@ -800,7 +817,7 @@ public enum Message implements Wording {
             "{0} 已终止，但数据存储 {1} 尚未将其列入黑名单。与它共享磁盘的虚拟机得不到隔离确认：{2}"),
     ALARM_CEPH_KEY(
             WARNING,
-            "{1} lacks the key to tell Ceph of a dead host, so datastore {0} pauses for longer. Expand the datastore with a host and a disk that it has already.",
+            "{1} lacks the key that it needs to report a failed host to Ceph, so datastore {0} pauses for longer after a host failure. To install the key, run \"holdfast datastore expand\" with a host and a disk that the datastore already has.",
             "{1} 缺少向 Ceph 报告主机故障所需的密钥，因此数据存储 {0} 的暂停时间更长。请用其已有的一台主机和一块磁盘再执行一次扩容。"),
     ALARM_CEPH_ADDRESS(
             ERROR,
@@ -820,15 +837,15 @@ public enum Message implements Wording {
             "主机 {0} 的证书要到 {1} 才生效，因此其他主机会拒绝它。待主机与管理节点的时钟都正确后，管理节点会自动更换证书。请检查时钟。"),
     ALARM_HOME_UNCONFIRMED(
             ERROR,
-            "No virtual machine of recovery plan {0} starts or wakes, because the peer site may have taken it over. Repair the link, or look at that site and confirm the home of the plan.",
+            "The virtual machines of recovery plan {0} cannot start or resume, because the peer site may have taken the plan over in a failover. Repair the link between the sites. Or make sure that they do not run there, and confirm manually that this site is still the primary.",
             "对端站点可能已接管恢复计划 {0}，因此其虚拟机不会启动或唤醒。请修复链路，或查看对端站点后确认该计划的归属。"),
     ALARM_REPLICA_UNSETTLED(
             ERROR,
-            "Replica {0} can't start: {1}. Order the failover again, perhaps with another point.",
+            "Replica {0} can't start: {1}. Run the failover again, with another recovery point if necessary.",
             "容灾副本 {0} 无法启动：{1}。请重新执行故障切换，必要时选择其他恢复点。"),
     ALARM_VM_HELD(
             WARNING,
-            "{1} holds {0} down. Make sure that it can't return as a primary, then: \"holdfast vm release {0}\".",
+            "{0} is kept powered off by a fencing request from {1}. Make sure that its application, such as a database, will not start as a second primary, then release it: \"holdfast vm release {0}\".",
             "{1} 要求 {0} 保持关机。请确认它不会再以主节点身份启动，然后执行：\"holdfast vm release {0}\"。"),
     ALARM_SERVICE_DOWN(ERROR, "Service {0} does not answer: {1}.", "服务 {0} 无应答：{1}。"),
     ALARM_SERVICE_UNSEEN(WARNING, "Service {0} can't be probed: {1}.", "无法探测服务 {0}：{1}。"),
@@ -845,10 +862,10 @@ public enum Message implements Wording {
     ALARM_DATASTORE_SPACE(
             WARNING, "Datastore {0} has reached its threshold of {1} % used space.", "数据存储 {0} 的空间使用率已达到阈值 {1}%。"),
     ALARM_SNAPSHOT_AGE(WARNING, "Snapshot {2} of {0} is older than {1} days.", "{0} 的快照 {2} 已保留超过 {1} 天。"),
-    ALARM_DRILL(WARNING, "The last drill of {0} did not pass. {1}", "{0} 的最近一次故障演练未通过。{1}"),
+    ALARM_DRILL(WARNING, "The last HA drill of {0} did not pass. {1}", "{0} 的最近一次故障演练未通过。{1}"),
     ALARM_RESERVE(
             WARNING,
-            "Cluster {0} lacks its reserve. {1} See \"holdfast check\".",
+            "Cluster {0} lacks its reserve of failover capacity. {1} See \"holdfast check\".",
             "集群 {0} 的故障切换预留不足。{1}详见 \"holdfast check\"。"),
     ALARM_AUTHORITY_CHANGE(
             WARNING,
@@ -888,7 +905,7 @@ public enum Message implements Wording {
             "审计日志无法送达 syslog 服务器：{0}。记录已保留，恢复后自动补发。请检查 \"holdfast audit settings\" 中的服务器。"),
     ALARM_ROLE_GIVEN_TO_GROUP(
             WARNING,
-            "{0} said which groups of the company have roles here. Their members may act as {1}, which {0} may not. See which groups: \"holdfast directory show\" and \"holdfast openid show\".",
+            "Possible privilege escalation: {0} gave roles to groups of the LDAP directory or the identity provider. Their members may act as {1}, which {0} may not. Review the groups: \"holdfast directory show\" and \"holdfast openid show\".",
             "{0} 设置了公司用户组所对应的角色。组成员可行使 {1} 的权限，而 {0} 没有该权限。请核实这些组：\"holdfast directory show\"、\"holdfast openid show\"。"),
     ALARM_FLAPPING(
             WARNING,

@@ -172,7 +172,7 @@ public enum Phrase implements Wording {
     PEER_SILENT("no answer", "无应答"),
 
     // After a restore of the manager
-    STRANGER_DIALS("its agent dials this manager", "其代理正在连接本管理节点"),
+    STRANGER_DIALS("its agent tries to connect to this manager", "其代理正在连接本管理节点"),
     STRANGER_RENEWS("it renews a lease on the cluster's storage", "它仍在本集群的存储上续期租约"),
     PARKED_NO_STORAGE(
             "its host does not reach datastore {0}. Repair the way to that datastore", "其主机无法访问数据存储 {0}。请修复通往该数据存储的链路"),
@@ -180,7 +180,7 @@ public enum Phrase implements Wording {
             "its host may have reached a copy of datastore {0}. See that this host and another one reach the original",
             "其主机访问到的可能是数据存储 {0} 的副本。请确认该主机和另一台主机都能访问原始存储"),
     PARKED_TO_END(
-            "its run or its live migration is to end, and the host has not confirmed that. Repair the management network of the host, or switch the host off",
+            "it is to be powered off there, or its live migration aborted, and the host has not confirmed that. Repair the management network of the host, or switch the host off",
             "其本次运行或热迁移应当结束，但主机尚未确认。请修复该主机的管理网络，或关闭该主机的电源"),
     PARKED_LOCKED_OUT(
             "datastore {0} has locked its host out. Stop the virtual machine by force, and start it again",
@@ -189,16 +189,16 @@ public enum Phrase implements Wording {
             "the agent of its host does not run. Restart the service holdfast-agent on that host",
             "其主机上的代理未运行。请在该主机上重启 holdfast-agent 服务"),
     PARKED_NO_MAIL(
-            "its host reaches no manager, and takes no wake through the storage. Repair the management network of the host, or switch the host off",
+            "its host reaches no manager, and cannot receive the command to resume it through the storage. Repair the management network of the host, or switch the host off",
             "其主机无法连接管理节点，也不接受通过存储发出的唤醒命令。请修复该主机的管理网络，或关闭该主机的电源"),
     PARKED_HOSTS_UNHEARD(
             "the manager has not heard of all hosts since its start, so the guest may run elsewhere. Repair the management network",
             "管理节点启动后尚未获知所有主机的状态，该虚拟机可能正在别处运行。请修复管理网络"),
     PARKED_OLD_DATABASE(
-            "a manager with an old database wakes no guest. Put the newest database back, or adopt what runs: \"holdfast cluster adopt\"",
+            "a manager with an old database does not resume guests. Restore the newest database, or update this one from what runs on the hosts: \"holdfast cluster adopt\"",
             "数据库不是最新的，管理节点不会唤醒虚拟机。请恢复最新的数据库，或接管正在运行的虚拟机：\"holdfast cluster adopt\""),
     PARKED_WAKE_FAILS(
-            "its host does not carry the wake out. See that the host reaches the manager, and read the log of its agent",
+            "its host does not carry out the command to resume it. Check that the host reaches the manager, and read the log of its agent",
             "其主机未执行唤醒命令。请确认该主机能连接管理节点，并查看其代理日志"),
     DIFFERS_PENDING("no host has compared its record with the storage yet", "尚无主机将其记录与存储核对"),
     DIFFERS_UNREAD(
@@ -223,10 +223,14 @@ public enum Phrase implements Wording {
     HOME_BY_WITNESS("the site lease of the peer has expired", "对端的站点租约已过期"),
     HOME_BY_PERSON("nothing proves that the peer site has stopped", "没有对端站点已停止的证明"),
     PLAN_UNKNOWN("this cluster does not have it", "本集群中没有该计划"),
-    PLAN_MOVED("the role of this site does not allow that. Look at the plan again", "本站点当前的角色不允许此操作。请重新查看该计划"),
+    PLAN_MOVED(
+            "the role of this site does not allow that. Check which site is the plan's primary now",
+            "本站点当前的角色不允许此操作。请重新查看该计划"),
     PLAN_LEAVES("a switch-over is under way. Wait for it, or cancel it", "正在进行计划切换。请等待其完成或将其取消"),
-    PLAN_NO_PROOF("it can't be taken over without a proof and its points", "缺少证明或恢复点，无法接管"),
-    PLAN_SITE_DOWN("no host serves yet. Confirm when the hosts are back", "尚无可用的主机。请在主机恢复后再确认"),
+    PLAN_NO_PROOF(
+            "it can't be taken over without a proof that the primary site has stopped its VMs, or without their recovery points",
+            "缺少证明或恢复点，无法接管"),
+    PLAN_SITE_DOWN("no host of this site is in service yet. Confirm when the hosts are back", "尚无可用的主机。请在主机恢复后再确认"),
     PLAN_HAS_VM("it replicates {0} already. Take it out there first", "该计划已在复制 {0}。请先将其移出"),
     PLAN_JOURNAL("replication needs the disk id \"journal\" of {0} for itself", "{0} 的磁盘标识“journal”专供复制使用"),
     PLAN_VM_WAITS("{0} could not start here again: {1}", "{0} 将无法在本站点再次启动：{1}"),
@@ -320,7 +324,7 @@ public enum Phrase implements Wording {
             "主机 {0} 失联、正在维护，或存储、网络不可用，请先处理。"),
     DRILL_ALARM("Deal with this alarm first: {0}", "请先处理此告警：{0}"),
     DRILL_NO_CONSENT(
-            "{0} would be affected, and has not agreed. Its owner can give it the tag allow-drill.",
+            "{0} would be affected, and is not approved for HA drills. Its owner can give it the tag allow-drill.",
             "{0} 会受影响，但未同意参加演练。其负责人可为它添加 allow-drill 标签。"),
     DRILL_STAYS_DOWN("{0} might stay down. Look at its protection first.", "{0} 可能无法恢复，请先检查其保护状态。"),
     DRILL_NOTHING_RUNS("No running virtual machine would take part. Start one first.", "没有运行中的虚拟机可参加演练，请先启动。"),

@@ -77,7 +77,7 @@ class SentenceTest {
         List<String> arguments = List.of("vm1", Message.WAIT_NO_PROOF.asArgument("host1"));
         assertThat(Message.ALARM_VM_DOWN.english(arguments))
                 .isEqualTo(
-                        "vm1 is down: host host1 is not proven isolated from its disks yet; all proofs go on being sought");
+                        "vm1 is down: host host1 is not proven isolated from its disks yet, so a restart elsewhere could corrupt them; fencing is still being tried");
         assertThat(Message.ALARM_VM_DOWN.chinese(arguments)).isEqualTo("vm1 未运行：尚未证明主机 host1 已与磁盘隔离；仍在继续获取各种证明");
     }
 

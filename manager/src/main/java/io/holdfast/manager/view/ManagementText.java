@@ -17,15 +17,18 @@ public final class ManagementText {
 
     /** By the supervisor's code of the alarm. */
     private static final Map<String, Pair> ALARMS = Map.ofEntries(
-            alarm("no-spare-vote", "No spare vote: the loss of one more node stops writes", "没有冗余票：再失去一个节点就会停止写入"),
+            alarm(
+                    "no-spare-vote",
+                    "No spare vote in the management database's quorum: the loss of one more node stops writes",
+                    "没有冗余票：再失去一个节点就会停止写入"),
             alarm("arbiter-silent", "The arbiter does not answer", "仲裁服务无应答"),
             alarm("standby-not-in-sync", "The database of this node is still catching up", "本节点的数据库仍在同步"),
             alarm("vip-not-at-leader", "The virtual IP is not on the node that leads", "虚拟 IP 不在主节点上"),
-            alarm("database-not-primary", "The database of this node does not serve", "本节点的数据库不提供服务"),
+            alarm("database-not-primary", "The database of this node is out of service", "本节点的数据库不提供服务"),
             alarm("database-damaged", "The database copy of this node can't be read", "本节点的数据库副本无法读取"),
             alarm(
                     "recovery-needs-operator",
-                    "The database can't be brought back by rule: an operator must decide",
+                    "The management database can't be recovered automatically: an operator must decide which node's copy to use",
                     "无法按规则恢复数据库，需要操作员决定"),
             alarm("not-durable", "A received database copy is not on disk yet", "收到的数据库副本尚未落盘"),
             alarm("service-flapping", "A service was restarted too often", "有服务重启过于频繁"),
@@ -43,7 +46,7 @@ public final class ManagementText {
                     "仲裁服务应移到其他主机，但没有主机可以接收；原因见 \"holdfast arbiter status\""),
             alarm(
                     "too-many-votes",
-                    "The database counts more members than nodes and arbiter: end the arbiter that no agent runs (\"holdfast-supervisor undo\" there)",
+                    "The management database's quorum has too many votes: remove the extra, standalone arbiter (\"holdfast-supervisor undo\" there)",
                     "数据库的成员多于管理节点与仲裁服务之和：请结束不由代理运行的仲裁服务（在该机器上执行 \"holdfast-supervisor undo\"）"),
             alarm(
                     "node-not-replaced",
@@ -52,7 +55,7 @@ public final class ManagementText {
             alarm("no-spare-ready", "No spare could take the place of a lost management node", "目前没有候补节点可以接替失联的管理节点"),
             alarm(
                     "retired-node-runs",
-                    "A retired management node runs, and cannot be dismissed: type \"holdfast-supervisor undo\" there",
+                    "A management node that was replaced is running again, and cannot be cleaned up automatically: type \"holdfast-supervisor undo\" there",
                     "已退役的管理节点仍在运行，且无法自动清理：请在该机器上执行 \"holdfast-supervisor undo\""),
             alarm("nobody-leads", "No manager leads", "没有主节点"));
 
