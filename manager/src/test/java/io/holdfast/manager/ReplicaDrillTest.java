@@ -129,7 +129,7 @@ class ReplicaDrillTest {
                         b.send("POST", copy + "/snapshots", "{'name': 'one'}"),
                         b.send("POST", "/vms", "{'name': 'clone', 'copyOf': '" + start.getVmName() + "'}"),
                         b.send("POST", copy + "/actions/restart", "")))
-                .allSatisfy(answer -> assertThat(answer.toString()).contains("is a drill copy"));
+                .allSatisfy(answer -> assertThat(answer.toString()).contains("is a test failover copy"));
 
         b.must("POST", "/tasks/" + task + "/actions/cancel", "");
         ends(task, "done");

@@ -66,8 +66,8 @@ public enum Refusal implements Text {
             "The virtual machine asks for {0} vCPUs and {1} MiB, but no host of the cluster can take that; the largest takes {2} vCPUs and {3} MiB. Make it smaller or add a larger host.",
             "虚拟机需要 {0} 个 vCPU 和 {1} MiB 内存，但集群中没有主机能容纳；最大的主机可容纳 {2} 个 vCPU 和 {3} MiB。请减小规格，或添加更大的主机。"),
     REJECT_VM_NO_HOST(
-            "No host of the cluster sees all of the datastores and networks of this virtual machine.",
-            "集群中没有一台主机能访问该虚拟机的全部数据存储和网络。"),
+            "No host of the cluster sees all of the datastores and networks of this virtual machine. Connect one host to all of them, or choose others.",
+            "集群中没有一台主机能访问该虚拟机的全部数据存储和网络。请让一台主机连接全部这些资源，或改选其他数据存储和网络。"),
     REJECT_VM_NO_DISK("The virtual machine needs a disk or a kernel to boot from.", "虚拟机需要磁盘或用于启动的内核。"),
     REJECT_VOLUME_TAKEN(
             "Volume {0} on datastore {1} already belongs to virtual machine {2}. A writable volume belongs to one virtual machine only.",
@@ -90,7 +90,7 @@ public enum Refusal implements Text {
             "{0} 是磁盘镜像，不是 ISO。请用它创建磁盘：\"vm create --image {0}\"。"),
     REJECT_VOLUME_IMAGE("Volume {0} is an image, which is only read. Use it as an ISO.", "卷 {0} 是只读镜像。请将其用作 ISO。"),
     REJECT_DATASTORE_FULL(
-            "Datastore {0} has too little free space for {1}: what is left belongs to the disks that are there. Delete volumes, enlarge it, or use another one.",
+            "Datastore {0} has too little free space for {1}: the remaining space is reserved for its existing disks. Delete volumes, enlarge it, or use another one.",
             "数据存储 {0} 的可用空间不足以创建 {1}：剩余空间留给现有磁盘。请删除卷、扩容，或使用其他数据存储。"),
     REJECT_IMPORT_UNFINISHED(
             "A disk of {0} was still being made when its manager was lost. Create or restore the virtual machine again.",
@@ -108,13 +108,13 @@ public enum Refusal implements Text {
             "{0} may still run on host {1}, which does not report. Bring that host back, and shut the guest down there. Or switch the host off and remove it: \"holdfast host remove {1}\". Then try again.",
             "{0} 可能仍在主机 {1} 上运行，而该主机没有上报。请恢复该主机，并在其上关闭客户机；或将该主机断电后移除：\"holdfast host remove {1}\"。然后重试。"),
     REJECT_DISK_UNKNOWN_RUN(
-            "The unknown virtual machine {0} runs, and may use disk {1} on datastore {2}. Shut that guest down. Or make sure that it does not, give the disk to a stopped virtual machine, and type \"holdfast vm accept\".",
+            "The unknown virtual machine {0} runs outside the inventory, and may use disk {1} on datastore {2}. Shut that guest down. If you are sure that it does not use the disk, attach the disk to a stopped virtual machine instead, and confirm with \"holdfast vm accept\".",
             "未知的虚拟机 {0} 正在运行，可能在使用数据存储 {2} 上的磁盘 {1}。请关闭该客户机；或确认并未使用后，将磁盘分配给已停止的虚拟机，再执行 \"holdfast vm accept\"。"),
     REJECT_VOLUME_FIXED(
             "Volume {0} can't become larger: it is an image or a raw disk. Only QCOW2 disks and disks on Ceph can.",
             "卷 {0} 无法扩容：它是镜像或 raw 磁盘。只有 QCOW2 磁盘和 Ceph 上的磁盘可以扩容。"),
     REJECT_VOLUME_UNUSED(
-            "No virtual machine has volume {0}. Give it to one first: its host makes the disk larger.",
+            "Volume {0} can only be enlarged while it is attached to a virtual machine. Attach it to one first.",
             "没有虚拟机使用卷 {0}。请先将其分配给虚拟机，由其主机完成扩容。"),
     REJECT_VOLUME_STORE(
             "Datastore {0} is an iSCSI target. Use one of its LUNs, or make the volume in a shared directory or on Ceph.",
@@ -135,10 +135,10 @@ public enum Refusal implements Text {
             "Disk {0} passes on discards, which are not safe in a shared directory. Stop {1}, and then migrate the disk.",
             "磁盘 {0} 会下发 discard 请求，这在共享目录中不安全。请先关闭 {1}，再迁移磁盘。"),
     REJECT_DISK_MOVE_NO_LEASE(
-            "Host {0} holds no lease on datastore {1}. Mend that, or migrate {2} to a host that holds one.",
+            "Host {0} holds no lease on datastore {1}, so it may not write there. Repair its connection to that datastore, or migrate {2} to a host that has access.",
             "主机 {0} 未持有数据存储 {1} 的租约。请排除故障，或将 {2} 迁移到持有租约的主机。"),
     REJECT_DATASTORE_LEASED(
-            "{1} has had a disk on datastore {0}, and would end without it. Migrate {1} to another host, or stop it.",
+            "{1} has had a disk on datastore {0} since it started on its host, and would be powered off if the host lost that datastore. Migrate {1} to another host, or stop it, and try again.",
             "{1} 本次运行期间曾在数据存储 {0} 上有磁盘，失去该存储会导致其终止。请将 {1} 迁移到其他主机，或将其关闭。"),
     REJECT_DISK_MOVE_UEFI(
             "The UEFI variables of {0} still lie beside its first disk. Upgrade all hosts, and migrate that disk while the virtual machine is off.",
@@ -156,7 +156,7 @@ public enum Refusal implements Text {
             "SAN datastore {0} holds no ISOs for a drive. Upload the ISO to a shared directory.",
             "SAN 数据存储 {0} 不能存放光驱使用的 ISO。请将 ISO 上传到共享目录。"),
     REJECT_SAN_AT_ONCE(
-            "A virtual machine can't start at once from a backup on SAN datastore {0}. Restore it in full, or choose a shared directory.",
+            "Instant recovery (starting a VM at once from its backup) is not possible on SAN datastore {0}. Restore it in full, or choose a shared directory.",
             "在 SAN 数据存储 {0} 上不能从备份立即启动虚拟机。请完整恢复，或选择共享目录。"),
     REJECT_WWID("{0} is no WWID. Give the one that multipath -ll shows.", "{0} 不是 WWID。请填写 multipath -ll 显示的值。"),
     REJECT_LUN_UNSEEN(
@@ -166,7 +166,7 @@ public enum Refusal implements Text {
             "Host {0} has no two separate paths to the LUN; these work: {1}. Connect it through two ports of its own and two of the array. Nothing was changed.",
             "主机 {0} 没有两条相互独立的路径通往该 LUN；可用路径：{1}。请通过主机的两个端口和阵列的两个端口连接。未做任何更改。"),
     REJECT_LUN_QUEUES(
-            "Host {0} lets requests wait while the LUN has no path, so its virtual machines could not be ended. Set no_path_retry to fail in multipath.conf. Nothing was changed.",
+            "Host {0} queues I/O while all paths to the LUN are down, so its virtual machines could not be powered off for a failover. Set no_path_retry to fail in multipath.conf. Nothing was changed.",
             "LUN 没有可用路径时，主机 {0} 会让请求排队，导致虚拟机无法终止。请在 multipath.conf 中将 no_path_retry 设为 fail。未做任何更改。"),
     REJECT_LUN_NOT_RESERVABLE(
             "Host {0} can't reserve the LUN: the array offers no SCSI-3 reservations, a key is registered there already, or the agent is too old. Look with sg_persist, or add the LUN without reservations. Nothing was changed.",
@@ -175,12 +175,12 @@ public enum Refusal implements Text {
             "The agent of host {0} is too old for thin disks on a SAN. Upgrade the host, or choose thick disks. Nothing was changed.",
             "主机 {0} 的代理版本过旧，不支持 SAN 上的精简磁盘。请升级该主机，或选择厚置备磁盘。未做任何更改。"),
     REJECT_LUN_PAUSE(
-            "Host {0} needs up to {1} ms to leave a dead path, but virtual machines survive only {2} ms. Choose a longer lease profile, such as array, or shorten the host's time-outs. Nothing was changed.",
+            "Host {0} needs up to {1} ms to fail over from a dead storage path, but virtual machines survive only {2} ms without storage. Choose a longer lease profile for the cluster (--lease-profile array), or shorten the host's path time-outs. Nothing was changed.",
             "主机 {0} 切换故障路径最长需要 {1} 毫秒，而虚拟机只能承受 {2} 毫秒。请改用更长的租约配置（例如 array），或缩短主机的超时设置。未做任何更改。"),
     REJECT_VOLUME_RESERVED("{0} is a file of Holdfast itself. Use another volume.", "{0} 是 Holdfast 自身的文件。请使用其他卷。"),
-    REJECT_SECURE_BOOT("Secure Boot needs a machine of today. Choose q35.", "安全启动需要较新的机器类型。请选择 q35。"),
+    REJECT_SECURE_BOOT("Secure Boot needs the machine type q35. Choose q35.", "安全启动需要较新的机器类型。请选择 q35。"),
     REJECT_SECURE_BOOT_2023(
-            "The keys of 2023 need Secure Boot and a firmware volume. A virtual machine of an older version gets that volume when you take a snapshot while it is off.",
+            "Microsoft's Secure Boot keys of 2023 need Secure Boot and a firmware volume. Enable Secure Boot. If an older version of Holdfast created the VM, take a snapshot while it is off: that adds the volume.",
             "登记 2023 年密钥需要安全启动和固件卷。旧版本创建的虚拟机可在关机状态下创建一次快照以获得固件卷。"),
     REJECT_SCHEDULE(
             "A schedule needs a day, a time zone such as Europe/Paris, and one time or two different ones such as 07:30.",
@@ -217,8 +217,8 @@ public enum Refusal implements Text {
             "There is no snapshot {0} of this virtual machine. List its snapshots and use a name from there.",
             "该虚拟机没有快照 {0}。请先列出其快照。"),
     REJECT_SNAPSHOT_DISK(
-            "Volume {0} of {1} on datastore {2} can hold no snapshots: that needs Ceph or a QCOW2 file in a shared directory, for every disk that is written.",
-            "{1} 在数据存储 {2} 上的卷 {0} 无法保存快照：每个可写磁盘都必须位于 Ceph 上，或是共享目录中的 QCOW2 文件。"),
+            "Volume {0} of {1} on datastore {2} can hold no snapshots. Every writable disk must be on Ceph, or be a QCOW2 volume in a shared directory or on a SAN. Replace this disk with such a copy first.",
+            "数据存储 {2} 上 {1} 的卷 {0} 不支持快照。每块可写磁盘都必须位于 Ceph 上，或是共享目录或 SAN 上的 QCOW2 卷。请先用这样的副本替换该磁盘。"),
     REJECT_SNAPSHOT_NO_DISK(
             "{0} has no disk that is written: there is nothing to take a snapshot of.", "{0} 没有可写磁盘，无需创建快照。"),
     REJECT_SNAPSHOT_MANY("{0} has {1} snapshots already. Delete one first.", "{0} 已有 {1} 个快照。请先删除一个。"),
@@ -229,8 +229,8 @@ public enum Refusal implements Text {
             "The disks of {0} are being worked on for snapshot {1}. Try again in a moment.",
             "正在为快照 {1} 处理 {0} 的磁盘。请稍后重试。"),
     REJECT_SNAPSHOT_HALF(
-            "The disks of {0} are half reverted to snapshot {1}. Revert to a snapshot again, or give the revert up; then it can start.",
-            "{0} 的磁盘还原到快照 {1} 的操作尚未完成。请重新还原到某个快照，或放弃此次还原，之后才能启动。"),
+            "The disks of {0} are half reverted to snapshot {1}, so it cannot start. Revert to a snapshot again, or abandon the revert with \"holdfast snapshot revert --give-up\".",
+            "{0} 的磁盘还原到快照 {1} 的操作尚未完成。请重新还原到某个快照，或放弃此次还原，之后才能启动。放弃还原的命令：\"holdfast snapshot revert --give-up\"。"),
     REJECT_NOT_REVERTING(
             "No revert of {0} to snapshot {1} has broken off, so there is nothing to give up.",
             "{0} 没有中断的还原到快照 {1} 的操作，无需放弃。"),
@@ -284,11 +284,11 @@ public enum Refusal implements Text {
             "{0} cannot be shared: it is read-only, an image, or not a disk of its own yet. Leave out the sharing.",
             "{0} 无法共享：它是只读磁盘、镜像，或尚未成为独立的磁盘。请去掉共享设置。"),
     REJECT_SHARING_APART(
-            "Rule {0} keeps the virtual machines of this shared disk apart, and could not hold with one more. Give that one a host of its own, or make the rule not strict.",
+            "Anti-affinity rule {0} keeps the virtual machines of this shared disk on separate hosts, and could not be met with one more. Give that VM a host of its own, or make the rule soft.",
             "规则 {0} 要求使用该共享磁盘的虚拟机分开运行，再加一台将无法满足。请为它提供单独的主机，或将规则改为非强制。"),
     REJECT_SHARING_BUS("For SCSI reservations, give {0} the disk bus virtio-scsi.", "SCSI 预留需要 {0} 使用 virtio-scsi 总线。"),
     REJECT_SHARING_RUNS(
-            "Virtual machine {0} runs. Stop it before it gets its first shared disk, or loses its last.",
+            "Virtual machine {0} is running. Stop it before you attach its first shared disk, or detach its last one.",
             "虚拟机 {0} 正在运行。添加第一块或卸载最后一块共享磁盘前请先关机。"),
     REJECT_SHARING_COPIES(
             "Virtual machine {0} has snapshots, a snapshot plan or a replica. Remove those before it gets a shared disk.",
@@ -318,15 +318,15 @@ public enum Refusal implements Text {
             "{0} is no name of an iSCSI target. It begins with iqn., eui. or naa. and has neither blanks nor slashes.",
             "{0} 不是 iSCSI 目标名称。名称以 iqn.、eui. 或 naa. 开头，且不含空格和斜杠。"),
     REJECT_PATH("{0} is no path of a directory. It begins with a slash.", "{0} 不是目录路径。路径须以斜杠开头。"),
-    REJECT_NO_OWNERSHIP_RECORD("All {0} ownership records are taken.", "全部 {0} 条归属记录均已占用。"),
+    REJECT_NO_OWNERSHIP_RECORD("A cluster holds at most {0} VMs. Use another cluster.", "集群最多容纳 {0} 台虚拟机。请使用其他集群。"),
     REJECT_LEASE(
-            "The lease does not hold: expiry is {0} ms, but (loss + kill + watchdog + in-flight) x (1 + rho) / (1 - rho) is {1} ms in the worst case. Raise expiryMillis to {1} or more, or shorten the others; loss must be at least twice renew.",
+            "These lease time-outs are unsafe, because a VM could be restarted before its failed host has stopped it: expiry is {0} ms, but (loss + kill + watchdog + in-flight) x (1 + rho) / (1 - rho) is {1} ms in the worst case. Raise expiryMillis to {1} or more, or shorten the others; loss must be at least twice renew.",
             "租约参数不成立：过期时间为 {0} 毫秒，但最坏情况下（失效 + 终止 + 看门狗 + 在途写）×（1+ρ）/（1−ρ）为 {1} 毫秒。请将 expiryMillis 提高到 {1} 或以上，或缩短其他时间；失效时间至少为续约间隔的两倍。"),
     REJECT_POLICY_LOCKED(
-            "Row {0} (management-storage-business) of the policy table is locked: it is always {1} and cannot be {2}. Leave it out; these can be changed: {3}.",
+            "Row {0} (management-storage-business) of the policy table is locked: HA's response to this combination of network and storage failures is always {1} and cannot be {2}. Leave it out; these can be changed: {3}.",
             "策略表的 {0} 行（管理-存储-业务）已锁定：始终为 {1}，不能改为 {2}。请去掉该行；可以更改的行：{3}。"),
     REJECT_POLICY_ACTION(
-            "Row {0} (management-storage-business) of the policy table cannot be {1}: nothing could carry it out there. Choose one of: {2}.",
+            "Row {0} (management-storage-business) of the policy table cannot be {1}: HA cannot carry out that response under this combination of network and storage failures. Choose one of: {2}.",
             "策略表的 {0} 行（管理-存储-业务）不能为 {1}：该情况下无法执行。请选择：{2}。"),
     REJECT_POLICY_ROWS("The policy table needs 8 rows, but has {0}.", "策略表需要 8 行，但只有 {0} 行。"),
     REJECT_LOCATION_TAKEN(
@@ -346,7 +346,7 @@ public enum Refusal implements Text {
             "卷 {1} 正在数据存储 {0} 上创建，或正从其复制。请等待完成，或将其删除。"),
     REJECT_NETWORK_IN_USE("Network {0} is used by {1}. Remove it there first.", "{1} 正在使用网络 {0}。请先在那里移除。"),
     REJECT_HOST_NETWORK_IN_USE(
-            "Virtual machine {1} runs on host {2}, and uses network {0}. Name that network too, or migrate the virtual machine first.",
+            "Network {0} cannot be removed from host {2}, because virtual machine {1} uses it there. Keep it in the host's list of networks, or migrate the virtual machine first.",
             "虚拟机 {1} 正在主机 {2} 上运行并使用网络 {0}。请同时保留该网络，或先迁移虚拟机。"),
     REJECT_TAG(
             "{0} is no tag. Use letters, digits, dot, colon, equals sign, dash and underscore, at most 63.",
@@ -355,16 +355,16 @@ public enum Refusal implements Text {
             "Virtual machine {0} is being started, stopped or migrated. Change its devices when that is over.",
             "虚拟机 {0} 正在启动、停止或迁移。请在完成后再更改其设备。"),
     REJECT_PLUG_PLACE(
-            "Virtual machine {0} keeps no free place of a disk {1}. Remove that disk first, or add the new one without replacing.",
+            "The new disk cannot replace disk {1}, because no such disk has been detached from virtual machine {0}. Detach that disk first, or add the new one without replacing.",
             "虚拟机 {0} 没有磁盘 {1} 空出的位置。请先移除该磁盘，或直接添加新磁盘而不替换。"),
     REJECT_PLUG_STORE(
-            "The running virtual machine {0} has not got the lease of datastore {1} in time. Nothing is changed. Try again.",
+            "The running virtual machine {0} did not get write access (a lease) to datastore {1} in time. Nothing is changed. Try again.",
             "运行中的虚拟机 {0} 未能及时取得数据存储 {1} 的租约。未作任何更改。请重试。"),
     REJECT_PLUG_NETWORK(
             "Host {0}, on which it runs, has no network {1}. Attach the host to it, or migrate the virtual machine first.",
             "虚拟机所在的主机 {0} 没有接入网络 {1}。请将主机接入该网络，或先迁移虚拟机。"),
     REJECT_UNPLUG_UEFI(
-            "Disk {0} is the first one of virtual machine {1}. UEFI keeps its variables beside it, so it stays.",
+            "Disk {0} cannot be detached: it is the first disk of virtual machine {1}, and the VM's UEFI variables are stored beside it. Leave it attached.",
             "磁盘 {0} 是虚拟机 {1} 的第一块磁盘，UEFI 变量保存在它旁边，因此不能移除。"),
     REJECT_UNPLUG_LAST(
             "Disk {0} is all that virtual machine {1} can boot from. Stop the virtual machine first.",
@@ -379,7 +379,7 @@ public enum Refusal implements Text {
     REJECT_HOST_IN_RULE("Host {0} is named by rule {1}. Change the rule first.", "规则 {1} 引用了主机 {0}。请先更改规则。"),
     REJECT_NO_HOST_AT_SITE("No host stands at site {0}. Give the hosts their sites first.", "站点 {0} 没有主机。请先登记主机的站点。"),
     REJECT_NOT_STRETCHED(
-            "The hosts stand at fewer than two sites. Give them their sites first.", "主机所在的站点少于两个。请先登记主机的站点。"),
+            "This needs hosts at two or more sites. Assign each host to its site first.", "主机所在的站点少于两个。请先登记主机的站点。"),
     REJECT_HOSTS_AND_SITES("A rule names either hosts or sites. Make two rules.", "一条规则只能指定主机或站点之一。请分成两条规则。"),
     REJECT_HOST_FOR_RULES(
             "Without host {0} the strict rules {1} cannot all hold. Change or remove one of them, or make one of them soft.",
@@ -394,11 +394,11 @@ public enum Refusal implements Text {
     REJECT_START_ON_RUNS(
             "{0} still runs on host {1}. Migrate it, or start it when it is off.", "{0} 仍在主机 {1} 上运行。请迁移它，或在其关机后再启动。"),
     REJECT_FORCE_WITHOUT_KILL(
-            "A forced stop kills at once. Ask for force, or for no kill.", "强制停止会立即断电，不能同时要求不断电。请二选一。"),
+            "The options --force and --no-kill exclude each other. Use only one.", "强制停止会立即断电，不能同时要求不断电。请二选一。"),
     REJECT_VM_IGNORED(
             "The requested state of virtual machine {0} is {1}. Change that first.", "虚拟机 {0} 的期望状态为“{1}”。请先更改期望状态。"),
     REJECT_HOST_ALIVE(
-            "Host {0} reports; it cannot be confirmed as isolated. Stop its virtual machines or put it into maintenance mode.",
+            "Host {0} is still connected to the manager, so it cannot be confirmed as isolated or powered off. To take it out of service, stop its virtual machines or put it into maintenance mode.",
             "主机 {0} 正在上报，不能确认为已隔离。请停止其虚拟机，或将其转入维护模式。"),
     REJECT_REPLACE_REPORTS(
             "Host {0} cannot be replaced: its agent still answers. Switch the former machine off. A further server needs a name of its own.",
@@ -410,57 +410,57 @@ public enum Refusal implements Text {
             "Host {0} cannot be replaced yet: the manager has just started, and does not know whether it lives. Try again in a minute.",
             "暂时无法更换主机 {0}：管理节点刚刚启动，尚不清楚该主机是否存活。请一分钟后重试。"),
     REJECT_REPLACE_RUNS(
-            "Host {0} cannot be replaced: it may still run {1}. See what the failover waits for, and try again afterwards.",
-            "无法更换主机 {0}：它可能仍在运行 {1}。请查看故障切换在等待什么，待其完成后重试。"),
+            "Host {0} cannot be replaced: it may still run {1}, because its failover has not finished. See why with \"holdfast failover show\", and try again when it has finished.",
+            "无法更换主机 {0}：它可能仍在运行 {1}。请查看故障切换在等待什么，待其完成后重试。可用 \"holdfast failover show\" 查看。"),
     REJECT_NOTHING_TO_CONFIRM(
-            "No failover waits for host {0}: its failure has not been noticed yet, or nothing can run there any more. Nothing was confirmed; look at what is known of the host.",
-            "没有故障切换在等待主机 {0}：尚未发现其故障，或其上已没有可能仍在运行的虚拟机。未作任何确认；请查看该主机的当前状态。"),
+            "No failover waits for host {0} to be fenced: its failure has not been detected yet, or it has no virtual machines left. Nothing was confirmed. Check its state with \"holdfast host show {0}\".",
+            "没有故障切换在等待主机 {0}：尚未发现其故障，或其上已没有可能仍在运行的虚拟机。未作任何确认；请查看该主机的当前状态。可用 \"holdfast host show {0}\" 查看。"),
     REJECT_HOST_RENEWS(
-            "Host {0} lives: host {1} saw that it renewed its lease on datastore {2} {3} ms ago. Nothing was confirmed, for its virtual machines may write. Cut its power, then say it again.",
+            "Host {0} is still running: host {1} saw that it renewed its lease on datastore {2} {3} ms ago. Nothing was confirmed, because its virtual machines may still write to their disks. Cut its power, then confirm its isolation again.",
             "主机 {0} 仍然存活：主机 {1} 看到它 {3} 毫秒前仍在数据存储 {2} 上续约。其虚拟机可能仍在写入，因此未作确认。请切断其电源后再确认。"),
     REJECT_HOST_GRANTED(
-            "Host {0} may have heard from a manager a moment ago, so its virtual machines may still write. Try again in a minute.",
+            "Host {0} cannot be treated as powered off yet: it may have been in contact with a manager a moment ago, so its virtual machines may still write to their disks. Try again in a minute.",
             "主机 {0} 可能刚刚还与管理节点有过联系，其虚拟机可能仍在写入。请在一分钟后重试。"),
     REJECT_HOST_ANSWERS(
-            "Host {0} lives: host {1} gets answers from it over the management network. Nothing was confirmed, for its virtual machines may write. Cut its power, then say it again.",
+            "Host {0} is still running: host {1} gets answers from it over the management network. Nothing was confirmed, because its virtual machines may still write to their disks. Cut its power, then confirm its isolation again.",
             "主机 {0} 仍然存活：它通过管理网络应答了主机 {1}。其虚拟机可能仍在写入，因此未作确认。请切断其电源后再确认。"),
     REJECT_HOST_UNSEEN(
-            "No other host sees at present whether host {0} still writes to datastore {1}. Nothing was confirmed. Mend the other hosts' access to that datastore first; if it is lost for good, remove it from them.",
+            "The isolation of host {0} cannot be confirmed, because no other host can check whether it still writes to datastore {1}. Repair the other hosts' access to that datastore first; if it is lost for good, remove it from them.",
             "目前没有其他主机能看到主机 {0} 是否仍在写入数据存储 {1}，因此未作确认。请先修复其他主机对该数据存储的访问；如果它已永久损坏，请先从其他主机移除它。"),
     REJECT_HA_FROZEN(
-            "HA is paused (freeze): nothing is done to {0} until HA resumes, and this request cannot wait. Resume HA, or pause it with ignore.",
+            "HA is paused (freeze): nothing is done to {0} until HA resumes, and this request cannot be queued. Resume HA, or switch to the HA mode \"ignore\", which allows manual operations.",
             "高可用已暂停（freeze）：恢复之前不会对 {0} 执行任何操作，而此请求不能等待。请恢复高可用，或改用 ignore 方式暂停。"),
     REJECT_PLAY_NOW(
-            "Nothing is played while a real failover or another play is under way. Try again afterwards.",
+            "A what-if simulation cannot run while a real failover or another simulation is under way. Try again afterwards.",
             "正在进行故障切换或另一次推演，暂时无法推演。请稍后重试。"),
     REJECT_RESERVE(
-            "{0} was not started, because the cluster would lack its reserve. {1} Make room, or allow such starts: \"holdfast cluster set {2} --admission warn\".",
+            "{0} was not started, because the cluster would lack its reserve of failover capacity (admission control). {1} Free some capacity, or allow such starts: \"holdfast cluster set {2} --admission warn\".",
             "未启动 {0}：启动后集群的故障切换预留将不足。{1}请腾出资源，或允许此类启动：\"holdfast cluster set {2} --admission warn\"。"),
     REJECT_VM_UNPROVEN(
-            "{0} may still run on host {1}, and HA, which is paused, forces nothing. It can be started as soon as its end is proven: wait, confirm that host {1} is isolated, or resume HA.",
+            "{0} may still run on host {1}, and HA does not fence hosts while it is paused. The VM can be started once it is known to have stopped there: wait, confirm manually that host {1} is isolated, or resume HA.",
             "{0} 可能仍在主机 {1} 上运行，而高可用已暂停，不会强制关机。证明其已结束后即可启动：请等待、确认主机 {1} 已隔离，或恢复高可用。"),
     REJECT_MOVE("{0} cannot be migrated to host {1}: {2}.", "{0} 无法迁移到主机 {1}：{2}。"),
     REJECT_SHUTDOWN_NAME(
             "This shuts down every virtual machine. Confirm it with the name of the cluster, {0}.",
             "此操作会关闭所有虚拟机。请输入集群名称 {0} 以确认。"),
     REJECT_HOST_SILENT(
-            "Host {0} does not report; its virtual machines are recovered by what is proven about it.",
-            "主机 {0} 没有上报；其虚拟机将在取得隔离证明后恢复。"),
+            "Host {0} does not report to the manager, so it cannot be shut down in an orderly way. Bring it back, or wait until HA has fenced it and recovered its virtual machines.",
+            "主机 {0} 没有上报，因此无法有序关机。请使其恢复，或等待高可用将其隔离并恢复其虚拟机。"),
     REJECT_MOVE_THERE("{0} runs on host {1} already.", "{0} 已在主机 {1} 上运行。"),
-    REJECT_DRILL("The drill is refused. {0}", "无法开始演练。{0}"),
-    REJECT_DRILL_COPY("{0} is a drill copy. It can only be stopped and deleted.", "{0} 是容灾演练的临时虚拟机，只能停止和删除。"),
-    REJECT_DRILL_READS("Drill copy {1} reads volume {0}. Cancel the drill first.", "演练虚拟机 {1} 正在读取卷 {0}。请先取消容灾演练。"),
+    REJECT_DRILL("The HA drill is refused. {0}", "无法开始演练。{0}"),
+    REJECT_DRILL_COPY("{0} is a test failover copy. You can only stop or delete it.", "{0} 是容灾演练的临时虚拟机，只能停止和删除。"),
+    REJECT_DRILL_READS("Test failover VM {1} reads volume {0}. End the test first.", "演练虚拟机 {1} 正在读取卷 {0}。请先取消容灾演练。"),
     REJECT_DRILL_SCHEDULE(
             "Give the first drill a time within the coming year, and an interval of 0 to 366 days.",
             "首次演练时间须在未来一年之内，间隔须为 0 至 366 天。"),
     REJECT_BALANCE_PAUSED("Load balancing rests while HA is paused. Resume HA first.", "高可用已暂停，动态资源调度随之暂停。请先恢复高可用。"),
     REJECT_BALANCE_FAILOVER(
-            "Load balancing rests while a host with virtual machines is silent or a failover is open.",
-            "有运行虚拟机的主机失联，或故障切换尚未结束，动态资源调度暂停。"),
+            "Load balancing is suspended while a host with virtual machines does not respond, or a failover is under way. Try again afterwards.",
+            "有运行虚拟机的主机失联，或故障切换尚未结束，动态资源调度暂停。请稍后重试。"),
     REJECT_BALANCE_BUSY(
             "Load balancing waits until the migrations and starts under way have ended.", "有虚拟机正在迁移或启动，完成后继续动态资源调度。"),
     REJECT_BALANCE_RESERVE(
-            "A migration would even out the load, but might weaken the reserve. Make room, or choose a smaller reserve.",
+            "A migration would even out the load, but might weaken the reserve of failover capacity, so it is not made. Add capacity, or choose a smaller reserve.",
             "迁移虽能均衡负载，但可能削弱故障切换预留。请腾出资源或降低预留。"),
     REJECT_BALANCE_STALE(
             "This migration is not recommended now. Look at the recommendations again, and apply them in their order.",
@@ -471,30 +471,30 @@ public enum Refusal implements Text {
             "The strict rules {0} cannot all hold on the hosts of this cluster. Change or remove one of them, or make one of them soft.",
             "严格规则 {0} 在本集群的主机上无法同时成立。请更改或删除其中之一，或将其改为宽松规则。"),
     REJECT_DEPENDENCY_CYCLE("The dependencies form a cycle: {0}. Leave out one of them.", "依赖关系成环：{0}。请去掉其中之一。"),
-    REJECT_RULE_EMPTY("The rule needs at least {0} of {1}.", "该规则的 {1} 至少需要 {0} 项。"),
+    REJECT_RULE_EMPTY("The rule needs at least {0} in its list \"{1}\". Add more.", "该规则的 {1} 至少需要 {0} 项。"),
     REJECT_DATABASE_OLD(
-            "The manager's database is older than what runs, so nothing can be changed. Put the newest database back, or adopt what runs: \"holdfast cluster adopt\".",
+            "The manager's database is older than the state of the hosts, as after a restore from a backup, so nothing can be changed. Restore the newest database, or update this one from what runs on the hosts: \"holdfast cluster adopt\".",
             "管理节点的数据库比实际运行情况旧，目前不能做任何更改。请恢复最新的数据库，或接管正在运行的虚拟机：\"holdfast cluster adopt\"。"),
     REJECT_DATABASE_NOT_OLD(
             "Nothing shows that this database is old, so there is nothing to adopt.", "没有迹象表明此数据库已过时，无需接管。"),
     REJECT_CONFIRM_CLUSTER("To confirm, repeat the cluster's name {0}; {1} was typed.", "要确认，请重复输入集群名称 {0}；输入的是 {1}。"),
     REJECT_ADOPT_SILENT(
-            "Host {0} does not report all that runs on it. Bring it back, or state that it is powered off.",
-            "主机 {0} 没有完整上报其上运行的虚拟机。请使其恢复，或声明它已断电。"),
-    REJECT_ADOPT_RENEWS("Host {0} is not powered off: its lease is being renewed.", "主机 {0} 没有断电：其租约仍在续期。"),
+            "Host {0} does not report all of its virtual machines, so the restored database cannot be updated. Bring the host back. If you are sure that it has no power, add \"--powered-off {0}\".",
+            "主机 {0} 没有完整上报其上运行的虚拟机。请使其恢复，或声明它已断电。声明断电的选项：\"--powered-off {0}\"。"),
+    REJECT_ADOPT_RENEWS("Host {0} is not powered off: it writes to storage. Switch it off.", "主机 {0} 仍在写入存储。请先将其断电。"),
     REJECT_ADOPT_UNKNOWN(
             "Host {0} runs virtual machine {1}, which this database does not know. The host has no readable copy of its settings. Try again, or leave it running unprotected: \"--without {1}\".",
             "主机 {0} 上运行着虚拟机 {1}，此数据库中没有它的记录。该主机上也没有可读的设置副本。请重试，或让它在不受保护的情况下继续运行：\"--without {1}\"。"),
     REJECT_ADOPT_STRANGER(
-            "Host {0} renews a lease, but this database does not know it. Switch it off, or leave it and its guests running unprotected: \"--without {0}\".",
+            "Host {0} uses the cluster's storage, but is missing from the restored database. Switch it off, or leave it and its guests running without HA protection: \"--without {0}\".",
             "主机 {0} 仍在续期租约，但此数据库中没有它的记录。请将其关机，或让它及其客户机在不受保护的情况下继续运行：\"--without {0}\"。"),
     REJECT_VM_UNVERIFIED("Not now: {0}", "暂时无法执行：{0}"),
     REJECT_VM_VERIFIED("{0} is verified, so there is nothing to accept.", "{0} 已经核对，无需确认。"),
     REJECT_ADOPT_TWICE(
-            "{0} has a process on host {1} and one on host {2}. End the one that does not serve, and try again.",
+            "{0} has a QEMU process on both host {1} and host {2}. Find out which one is serving its users, stop the other one, and try again.",
             "{0} 在主机 {1} 和主机 {2} 上各有一个进程。请结束不在提供服务的那个，再重试。"),
     REJECT_ADOPT_NO_LEASE(
-            "{0} runs on host {1}, which does not hold all of its leases now. Try again when it does.",
+            "{0} runs on host {1}, which does not have write access (a lease) to all of the VM's datastores now. Try again when its storage is back.",
             "{0} 运行在主机 {1} 上，而该主机目前没有持有全部所需租约。待其持有后再重试。"),
     REJECT_MEMORY_STEP(
             "The memory of this virtual machine must be a multiple of {0} MiB, because of its huge pages, its NUMA nodes or its room to grow. Choose such a size.",
@@ -538,25 +538,25 @@ public enum Refusal implements Text {
             "The outlet {0} already feeds host {1}. Look at the cables, and name each outlet once.",
             "插座 {0} 已为主机 {1} 供电。请核对电源线，每个插座只能登记一次。"),
     REJECT_OTHER_MACHINE(
-            "These figures are of another machine than the one that is {0} now. Measure again.",
-            "这些测量值不属于主机 {0} 当前的硬件。请重新测量。"),
+            "These measurements were taken on different hardware than host {0} has now. Repeat \"holdfast qualify {0}\".",
+            "这些测量值不属于主机 {0} 当前的硬件。请重新测量。命令：\"holdfast qualify {0}\"。"),
     REJECT_FENCE_NOTHING(
-            "This order asks for nothing. Ask for the guest's end, for a hold, or for both.",
+            "This fencing request neither powers the VM off (kill) nor keeps it off (hold). Set at least one of the two.",
             "此请求没有任何内容。请要求结束客户机、保持关机，或两者都要求。"),
     REJECT_FENCE_RUN(
-            "{0} has had no run {1}. Leave the run out to mean its present guest.", "{0} 没有运行编号 {1}。省略运行编号即表示当前的客户机。"),
+            "{0} has had no instance {1}. Omit \"run\" for the current one.", "{0} 没有运行编号 {1}。省略运行编号即表示当前的客户机。"),
     REJECT_FENCE_RUNS_AGAIN(
-            "Run {1} of {0} is over, but the VM has been started again as run {2}. Fence that run to hold it down.",
+            "Instance {1} of {0} has stopped, but the VM has been started again as instance {2}. To keep it powered off, repeat the fencing request with \"run\" set to {2}.",
             "{0} 的运行 {1} 已结束，但虚拟机已作为运行 {2} 再次启动。如需保持关机，请强制终止并锁定该运行。"),
     REJECT_VM_HELD(
-            "{1} holds {0} down. Make sure that it can't return as a primary, then release it: \"holdfast vm release {0}\".",
+            "A fencing request from {1} keeps {0} from starting again. Make sure that its application, such as a database, will not start as a second primary, then release it: \"holdfast vm release {0}\".",
             "{1} 要求 {0} 保持关机。请确认它不会再以主节点身份启动，然后解除：\"holdfast vm release {0}\"。"),
     REJECT_ENCRYPTION("Encryption of {0}: {1}.", "{0} 的加密：{1}。"),
     REJECT_PASSTHROUGH("Devices of {0}: {1}.", "{0} 的设备：{1}。"),
     REJECT_ARCHITECTURE("Architecture of {0}: {1}.", "{0} 的架构：{1}。"),
     REJECT_PLAN("Recovery plan {0}: {1}.", "恢复计划 {0}：{1}。"),
     REJECT_REPLICA(
-            "{0} is a replica. Do that at its primary site, bring its recovery plan here, or recover it alone with holdfast replica recover. To delete it, take it out of the plan first.",
+            "{0} is a replica, so this operation is not allowed on it. Use the VM at the primary site, switch or fail its recovery plan over to this site, or recover it alone with holdfast replica recover. To delete the replica, take it out of the plan first.",
             "{0} 是容灾副本。请在其主站点执行此操作，或将其恢复计划切换到本站点，或单独恢复它。如需删除，请先将其移出计划。"),
     REJECT_UNKNOWN_SERVICE("There is no service {0} in this cluster.", "本集群中没有服务 {0}。"),
     REJECT_VM_IN_SERVICE(
@@ -570,7 +570,7 @@ public enum Refusal implements Text {
             "A probe from the manager needs the address of {0}. Name it, or probe from the host.",
             "从管理节点探测需要 {0} 的地址。请填写地址，或改为从主机探测。"),
     REJECT_SERVICE_SHARED_ADDRESS(
-            "Virtual machines that share an address can't be told apart, so none can be reset. Give each its own address, or leave the reset out.",
+            "The service's health probe can't tell apart virtual machines that share an address, so it can't reset the one that fails. Give each its own address, or turn the automatic reset off.",
             "共用同一地址的虚拟机无法区分，因此不能重置。请为每台指定各自的地址，或不使用重置。"),
     REJECT_PROBE_COMMAND(
             "Only a probe of the kind \"command\" has a command. Give it a program with at most 2000 characters, and no port. It runs through the host.",
@@ -578,7 +578,7 @@ public enum Refusal implements Text {
     REJECT_PROBE_PATH(
             "\"{0}\" is no path for this probe. Only HTTP and HTTPS have one. Begin it with a slash, and write blanks as %20.",
             "“{0}”不是此探测的有效路径。只有 HTTP 和 HTTPS 才有路径；请以斜杠开头，空格写作 %20。"),
-    REJECT_NOT_LEADER("This manager does not lead; ask the one that does.", "本管理节点不是主节点；请访问主节点。");
+    REJECT_NOT_LEADER("This manager is not the active one. Connect to the active manager.", "本管理节点不是主节点；请访问主节点。");
 
     private final String english;
     private final String chinese;
