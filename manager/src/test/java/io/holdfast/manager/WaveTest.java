@@ -76,7 +76,7 @@ class WaveTest extends VsphereRig {
         vsphere.ask("fail", 500, 1000);
         accepted(act("cut-over"));
 
-        assertThat(until(WAVE, "/stage", "planned")).contains("has not come");
+        assertThat(until(WAVE, "/stage", "planned")).contains("could not be imported");
         assertThat(vsphere.deeds())
                 .containsExactly(
                         "ShutdownGuest:web", "ShutdownGuest:ledger", "PowerOnVM_Task:ledger", "PowerOnVM_Task:web");

@@ -14,7 +14,7 @@ enum ApplianceText {
             "{0} is an archive, such as a ZIP. Unpack it, and import what it holds.",
             "{0} 是 ZIP 之类的压缩包。请先解压，再导入其中的文件。"),
     UNPACK(
-            "{0} is packed, or has holes. Unpack it with tar, and import its files.",
+            "{0} is compressed, or holds sparse files. Unpack it with tar, and import its files.",
             "{0} 经过压缩或含有稀疏文件。请先用 tar 解包，再导入其中的文件。"),
     CUT_OFF("{0} is cut off, or damaged. Fetch or export it again.", "{0} 不完整或已损坏。请重新下载或导出。"),
     NO_DESCRIPTOR("{0} holds no .ovf file. Unpack it, and import the disk.", "{0} 中没有 .ovf 文件。请先解包，再导入磁盘。"),
@@ -33,7 +33,9 @@ enum ApplianceText {
     EDITED(
             "{0} does not match its checksum. If you have edited it, leave the manifest out.",
             "{0} 与校验和不符。如果您修改过该文件，请去掉清单文件。"),
-    ONE_SIZE("{0} offers no sizes. Leave the size out.", "{0} 未提供多种规格。请勿指定规格。"),
+    ONE_SIZE(
+            "The appliance {0} offers no sizes (OVF deployment options) to choose from. Import it without a size.",
+            "{0} 未提供多种规格。请勿指定规格。"),
     WHICH_SIZE("{0} has no size \"{1}\". Choose one of: {2}.", "{0} 没有规格“{1}”。可选：{2}。"),
     DISK_UNDESCRIBED(
             "{0} names neither a file nor a size for the disk \"{1}\". Export it again.",

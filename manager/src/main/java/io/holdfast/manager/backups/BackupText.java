@@ -18,14 +18,14 @@ enum BackupText {
     BACKUPS_MANY(
             "it has {0} backups or more, which is too many for one list. List those of one virtual machine",
             "其中至少有 {0} 个备份，无法一次列出。请按虚拟机查看"),
-    RUN_ENDED("the run has ended", "本次运行已结束"),
+    RUN_ENDED("the VM was stopped, restarted or migrated while its disk was being restored", "本次运行已结束"),
 
     EXPORT_NOT_RUNNING(
             "{0} is off, is being migrated, or has no whole disk. Try again when it runs, or download its volumes.",
             "{0} 已关机、正在迁移，或没有完整的磁盘。请在其运行后重试，或下载它的卷。"),
     EXPORT_OPEN("The disks of {0} are exported already, as {1}. Close that export first.", "{0} 的磁盘已在导出（{1}）。请先关闭该导出。"),
     EXPORT_ENCRYPTED(
-            "{0} is encrypted, and the client would get its plain data. Add --decrypt if it may.",
+            "{0} is encrypted, and the export would give the backup client its data unencrypted. Add --decrypt to allow that.",
             "{0} 已加密，客户端将得到其明文数据。如果允许，请加上 --decrypt。"),
     EXPORT_UNKNOWN("this manager does not know its checkpoint", "本管理节点不知道其检查点"),
     EXPORT_FAILED(
@@ -65,7 +65,9 @@ enum BackupText {
     BOTH("{0} {1}", "{0}{1}"),
 
     UNKNOWN_KERNEL("the backup names a kernel that no VM of the cluster has", "该备份指定的内核未被集群中任何虚拟机使用"),
-    NO_RESERVE("the cluster has no room beside its reserve", "除故障切换预留外，集群已没有空余资源"),
+    NO_RESERVE(
+            "the cluster has no room beside its reserve of failover capacity; stop other VMs, or add a host",
+            "除故障切换预留外，集群已没有空余资源；请停止其他虚拟机，或添加主机"),
     NO_ROOM("datastore {0} has no room for a copy of the disks; make room there", "数据存储 {0} 没有空间存放磁盘副本；请先腾出空间"),
     NO_GUEST_AGENT(
             "the disks were restored, but no guest agent has answered within {0} minutes", "磁盘已恢复，但客户机代理在 {0} 分钟内没有应答"),
@@ -87,24 +89,24 @@ enum BackupText {
     NEW_MAC("{0} has a new MAC address, because its own is in use.", "{0} 原来的 MAC 地址已被占用，因此使用了新地址。"),
     LIKEWISE("{0} The like holds for: {1}.", "{0}以下虚拟机也有类似情况：{1}。"),
 
-    RUN_INTERRUPTED("the run was interrupted; repeat it", "执行被中断；请重新执行"),
+    RUN_INTERRUPTED("the recovery plan was interrupted; run it again", "执行被中断；请重新执行"),
     ORIGINAL_HERE("the original {0} is at this site; run the plan at the second site", "原虚拟机 {0} 就在本站点；请在容灾站点执行该计划"),
     LEFT_OVER(
             "{0} is left from an earlier recovery; delete it to get its latest backup, or start it to keep its disks",
             "{0} 是此前恢复时留下的；删除它可获得其最新备份，启动它则保留现有磁盘"),
     RESTORED_BEFORE("{0} was restored here before, as {1}; start that VM, or delete it", "{0} 此前已在此恢复为 {1}；请启动或删除该虚拟机"),
     NOT_ISOLATED(
-            "network {0} is not isolated, because other VMs use it; give the drill its own network",
+            "network {0} is not isolated, because other VMs use it; give the test failover its own network",
             "网络 {0} 被其他虚拟机使用，并未隔离；请为演练指定专用网络"),
     NO_NETWORK("this cluster has no network {0}; map it to another one in the plan", "本集群没有网络 {0}；请在计划中将其映射到其他网络"),
     ADDRESS_TAKEN(
-            "{0} has a MAC address of {1}; end a running drill, or map the address in the plan",
+            "{0} has a MAC address of {1}; end a running test failover, or map the address in the plan",
             "{0} 占用了 {1} 的 MAC 地址；请结束正在进行的演练，或在计划中映射该地址"),
     AMBIGUOUS(
             "several VMs were named {0}; put one of these ids into the plan (the latest first): {1}",
             "有多台虚拟机曾名为 {0}；请将以下编号之一写入计划（最新的在前）：{1}"),
     NO_BACKUP(
-            "the repository has no verified backup of {0} that is whole; check the name and the first site's signing key",
+            "the repository has no verified backup of {0} that is undamaged; check the VM's name and the primary site's signing key",
             "备份仓库中没有 {0} 的完整且经过验证的备份；请检查名称和第一站点的签名密钥"),
     TOO_OLD("the latest backup of {0} is {1} hours old, and the plan allows {2}", "{0} 的最新备份已有 {1} 小时，而计划只允许 {2} 小时"),
     GUEST_SILENT("{0} runs, but its guest agent has not answered within {1} s", "{0} 已运行，但其客户机代理在 {1} 秒内没有应答"),

@@ -35,10 +35,10 @@ enum CustomizationText {
             "Windows has not joined the domain. Read NetSetup.log in its folder debug, and join by hand.",
             "Windows 未能加入域。请查看其 debug 文件夹中的 NetSetup.log，并手动加域。"),
     UNCONFIRMED(
-            "Windows has not confirmed it within an hour, and the answer file is deleted. Look at its console. Only a guest agent can confirm it.",
+            "Windows has not confirmed the guest customization within an hour, and the answer file is deleted. Check the result on the VM's console. Windows can only confirm it if the guest agent is installed.",
             "Windows 在一小时内未确认结果，应答文件已删除。请查看其控制台。只有安装了客户机代理才能确认。"),
     REVERTED(
-            "A revert to an earlier snapshot may have undone it, and the answer file is deleted. Set name and address by hand, or make the VM again.",
+            "A revert to an earlier snapshot may have undone the guest customization, and the answer file is deleted. Set the host name and IP address by hand, or deploy the VM again.",
             "还原到较早的快照可能已撤销自定义，且应答文件已删除。请手动设置名称和地址，或重新创建虚拟机。"),
     EXPIRED(
             "The VM was not started within a week, and its answer file is deleted. Make the VM again.",

@@ -54,7 +54,7 @@ final class StorageRefusals {
         return refusal(
                 asked,
                 "datastore-watched",
-                "The storage of %s holds a datastore of Holdfast. Its leases must stand still for %s s more before it counts as unused. Ask again then.",
+                "The storage of %s holds a datastore of Holdfast. It counts as unused only if no host writes a heartbeat to it for %s s more. Try again then.",
                 "%s 的存储上已有 Holdfast 数据存储。其租约还需静止 %s 秒才能认定无人使用。请届时重试。",
                 String.valueOf(seconds));
     }
@@ -157,7 +157,7 @@ final class StorageRefusals {
                 422,
                 "former-hosts",
                 "formerHostsOff",
-                "A host that is only cut off from the storage would write again when it returns. Switch all former hosts off, or have them join anew, and confirm that.",
+                "Before the datastore is imported, its former hosts must be off: a host that is only cut off from the storage would write again when it returns. Switch all former hosts off, or join them to this manager, and confirm that.",
                 "仅与存储断开的主机在恢复连接后会再次写入。请关闭所有原主机或让其重新加入集群，然后确认。");
     }
 

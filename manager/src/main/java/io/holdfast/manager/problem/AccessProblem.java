@@ -43,7 +43,7 @@ public enum AccessProblem implements ProblemKind {
             "目前无法查询公司目录服务，只有本地账号可以登录。请稍后重试。"),
     DIRECTORY_UNUSABLE(
             422,
-            "The directory can't be asked like this: {0}. Correct it; nothing was changed.",
+            "The LDAP directory can't be queried with these settings: {0}. Correct them; nothing was changed.",
             "无法按此设置查询目录服务：{0}。请更正；未作任何更改。"),
     SYSLOG_UNUSABLE(
             422,
@@ -63,7 +63,7 @@ public enum AccessProblem implements ProblemKind {
             "{0} 已启用多因素认证。如需更换设备，请先由安全管理员重置：\"holdfast account reset-second-factor {0}\"。"),
     DUTIES_APART(
             422,
-            "The setting separate-duties keeps duties apart: nobody is administrator or operator, security officer and auditor at once. Choose one of the three.",
+            "With the setting separate-duties, an account can have only one of these three duties: administrator or operator; security officer; auditor. Choose one of the three.",
             "已启用三员分立（separate-duties）：同一账号只能担任系统管理员（含操作员）、安全管理员、审计管理员中的一种。请选择其一。"),
     PROVIDER_AWAY(
             503,
@@ -71,11 +71,11 @@ public enum AccessProblem implements ProblemKind {
             "目前无法连接 OpenID 身份提供方。请稍后重试，或使用密码登录。"),
     PROVIDER_UNUSABLE(
             422,
-            "The OpenID provider can't be asked like this: {0}. Correct it; nothing was changed.",
+            "The OpenID provider can't be used with these settings: {0}. Correct them; nothing was changed.",
             "无法按此设置连接 OpenID 身份提供方：{0}。请更正；未作任何更改。"),
     PROVIDER_REFUSED(
             401,
-            "The OpenID provider let nobody in, or it took longer than ten minutes. Begin anew on the sign-in page.",
+            "The sign-in at the OpenID provider failed, or took longer than ten minutes. Start again on the sign-in page.",
             "OpenID 身份提供方未确认登录，或已超过十分钟。请在登录页面重新开始。"),
     ACCOUNT_OF_ELSEWHERE(
             409,
@@ -120,7 +120,7 @@ public enum AccessProblem implements ProblemKind {
             "无法授予角色 {0}。viewer、operator、administrator 可写作“角色@集群”；viewer、operator 还可写作“角色@集群/标签”或“角色@集群:/文件夹”，标签中不能有等号。"),
     SECOND_PERSON(
             409,
-            "Nothing was done yet: \"{0}\" takes two people here. It is carried out when another person who may do it asks for the same within an hour.",
+            "Nothing was done yet: \"{0}\" takes two people to approve. It is carried out when a second authorized person makes the same request within an hour.",
             "尚未执行：\"{0}\" 在此需要两人确认。另一位有权限的人员在一小时内提出同样的请求后即会执行。"),
     ROOT_ALONE(
             409,

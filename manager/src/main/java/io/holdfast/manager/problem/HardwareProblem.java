@@ -15,13 +15,13 @@ public enum HardwareProblem implements ProblemKind {
             "主机 {0} 的插座无法使用：{1}。每个插座都必须应答且处于通电状态；主机未作更改。"),
     BMC_PDU_ALONE(
             422,
-            "The kind pdu is for a host with outlets and no BMC. Leave out {0}, or the kind.",
+            "The fencing device kind \"pdu\" is for a host that has switched power outlets and no BMC. Leave out {0}, or the kind.",
             "类型 pdu 用于只有插座、没有 BMC 的主机。请去掉 {0}，或不指定类型。"),
     POWER_ON_NO_BMC(
             409, "Host {0} has neither a BMC nor outlets. Switch it on by hand.", "主机 {0} 既没有 BMC，也没有登记插座。请手动开机。"),
     POWER_ON_TOO_EARLY(
             409,
-            "Virtual machines are still placed on host {0}, and their restart may need its power to stay off. Try again when they have left it.",
+            "Host {0} cannot be powered on yet: it may have to stay fenced until HA has restarted its virtual machines elsewhere. Try again when they have left it.",
             "仍有虚拟机放置在主机 {0} 上，它们的重启可能需要该主机保持断电。请在这些虚拟机离开后重试。"),
     POWER_ON_FAILED(
             502,
@@ -31,7 +31,10 @@ public enum HardwareProblem implements ProblemKind {
             409,
             "{0} is being migrated. Nothing is changed. Set its limits when the migration has ended.",
             "{0} 正在迁移，未作任何更改。请在迁移结束后再设置限速。"),
-    GROWTH_NEEDS_RESERVE(409, "It would leave the reserve of cluster {0} unproven. {1}", "扩容后将无法保证集群 {0} 的故障切换余量。{1}"),
+    GROWTH_NEEDS_RESERVE(
+            409,
+            "With the larger VM, the reserve of cluster {0} (its failover capacity) would no longer be guaranteed. {1}",
+            "扩容后将无法保证集群 {0} 的故障切换余量。{1}"),
     REVERT_DETACHES(
             409,
             "Disk {2} of {0} is not in snapshot {1}. The revert detaches it, and keeps its volume {3}.",

@@ -35,7 +35,7 @@ public enum InventoryProblem implements ProblemKind {
             "您的角色仅在文件夹内有效。请在字段 {0} 中指定其中一个文件夹。"),
     FOLDER_ONLY_IMAGES(
             403,
-            "{0} is no image, and a role on a folder takes no other volumes. Use an image, or a new disk.",
+            "{0} is not an image, and a role that is limited to a folder may not use other existing volumes. Use an image, or a new disk.",
             "{0} 不是镜像，文件夹角色不能使用其他已有的卷。请使用镜像或新建磁盘。"),
     FOLDER_LEAVES_DISKS(
             403,

@@ -33,7 +33,7 @@ public enum ProblemText implements ProblemKind {
     BODY_UNREADABLE(400, "The body broke off or was cut into wrong pieces. Send it again.", "请求体中断或分块有误。请重新发送。"),
     HTTP_REFUSED(
             400,
-            "The request is no HTTP that can be answered (status {0}). Correct its address and headers.",
+            "The HTTP request is malformed or not supported (status {0}). Correct its URL and headers.",
             "该 HTTP 请求无法处理（状态 {0}）。请更正其地址和请求头。"),
     HTTP_FAILED(500, "The request could not be answered (status {0}). Try again.", "无法应答该请求（状态 {0}）。请重试。"),
     TOO_MANY_STREAMS(
@@ -106,11 +106,11 @@ public enum ProblemText implements ProblemKind {
             "数据存储 {0} 无法使用 Ceph：{1}。请检查监视器、密钥和用户权限。未做任何更改。"),
     CEPH_NEEDS_HOST(
             409,
-            "Host {0} stores datastore {1}, which lacks replicas or daemons. Wait until Ceph has recovered.",
+            "Host {0} cannot be taken out of service: it stores data of Ceph datastore {1}, which already lacks replicas or daemons. Wait until Ceph has recovered.",
             "主机 {0} 承载的数据存储 {1} 目前缺少副本或守护进程。请等待 Ceph 恢复。"),
     CEPH_HOST_AWAY(
             409,
-            "Host {0} stores datastore {1}, which can spare only one host. Finish the work on {2} first.",
+            "Host {0} cannot be taken out of service: it stores data of Ceph datastore {1}, which can spare only one host at a time. Finish the work on {2} first.",
             "主机 {0} 承载数据存储 {1}，同一时间只能维护一台存储主机。请先结束 {2} 的维护。"),
     CEPH_UNFIT(422, "{0} Nothing was changed.", "{0}未做任何更改。"),
     CHAP_NEEDS_ISCSI(
@@ -141,7 +141,7 @@ public enum ProblemText implements ProblemKind {
             "无法确认数据存储 {0} 是共享的：集群 {1} 中没有已连接的主机。请先启动代理，再添加。"),
     DATASTORE_NOT_WRITABLE(
             422,
-            "Datastore {0} was to be written by host {1}, but: {2}. Check its address and that this host may reach it; nothing was added.",
+            "Host {1} could not write to datastore {0}: {2}. Check the datastore's address, and that this host is allowed to access it; nothing was added.",
             "主机 {1} 写入数据存储 {0} 时失败：{2}。请检查地址，以及该主机能否访问；数据存储未添加。"),
     DATASTORE_NOT_SHARED(
             422,
@@ -157,7 +157,7 @@ public enum ProblemText implements ProblemKind {
             "主机 {2} 无法读取数据存储 {1} 的卷 {0}：{3}。请更正名称，或先将镜像放到该处；未创建任何内容。"),
     DISK_NEEDS_FILE(
             422,
-            "Volume {0} of datastore {1} is an image that needs another file: {2}. Make one of both with \"qemu-img convert -O qcow2\"; nothing was created.",
+            "Volume {0} of datastore {1} is an image that needs another file: {2}. Merge the two into one file with \"qemu-img convert -O qcow2\"; nothing was created.",
             "数据存储 {1} 的卷 {0} 是依赖另一文件的镜像：{2}。请用 \"qemu-img convert -O qcow2\" 合并为一个；未创建任何内容。"),
     DISK_FORMAT(
             422,
@@ -192,8 +192,8 @@ public enum ProblemText implements ProblemKind {
     BACKUP_DAMAGED(409, "The repository lacks data of backup {0}. Restore another backup.", "仓库中缺少备份 {0} 的数据。请改用其他备份。"),
     BACKUP_UNVERIFIED(
             409,
-            "Backup {0} has no valid signature, and may be forged. See \"holdfast help vm-backup\".",
-            "备份 {0} 没有有效签名，可能是伪造的。详见 \"holdfast help vm-backup\"。"),
+            "Backup {0} has no valid signature: it may be forged, or come from a site whose signing key is unknown here. Use another backup, or see \"holdfast help vm-backup\".",
+            "备份 {0} 没有有效签名：可能是伪造的，或来自签名密钥未知的站点。请使用其他备份，或查看 \"holdfast help vm-backup\"。"),
     PLAN_UNKNOWN_VM(
             422,
             "No virtual machine is called {0}, and repository {1} has no backup of that name. Correct the name, or create the virtual machine first.",
@@ -202,25 +202,25 @@ public enum ProblemText implements ProblemKind {
     BACKUP_KEY(422, "No backup in {0} is signed with this key. Check the key.", "仓库 {0} 中没有用该密钥签名的备份。请核对密钥。"),
     BACKUP_APPEND_ONLY(
             409,
-            "Repository {0} is append-only. See \"holdfast help vm-backup\".",
-            "备份仓库 {0} 只允许追加。详见 \"holdfast help vm-backup\"。"),
+            "Repository {0} is append-only, so its backups cannot be deleted. To delete some, first turn that option off both here and on the repository's server. See \"holdfast help vm-backup\".",
+            "备份仓库 {0} 只允许追加，无法删除备份。如需删除，请先在此处和仓库服务器上关闭该选项。详见 \"holdfast help vm-backup\"。"),
     TAG_BOTH_WAYS(422, "The tag {0} is to be added and removed. Name it only once.", "标签 {0} 既要添加又要移除。请只指定一次。"),
     VM_PATIENCE(
             422,
-            "The patience of a VM can only be shorter than its cluster's, and {0} ms is out of range. Give {1} to {2}, or 0 for the cluster's. To wait longer, raise the cluster's patienceMillis.",
+            "The patience of a VM (how long HA waits for its unreachable host) can only be shorter than its cluster's, and {0} ms is out of range. Give {1} to {2}, or 0 for the cluster's. To wait longer, raise the cluster's patienceMillis.",
             "虚拟机的容忍时间不能长于集群的容忍时间，{0} 毫秒超出范围。请填写 {1} 至 {2}，或填 0 沿用集群的设置。如需等待更久，请调大集群的 patienceMillis。"),
     RESTORE_AT_ONCE(
             422,
-            "Only a whole VM on a shared path can start at once. Name such a datastore, and no single disk.",
+            "Instant recovery (starting at once from a backup) works only for a whole VM, on NFS or another shared directory. Choose such a datastore, and do not select a single disk.",
             "只有恢复到共享目录的整台虚拟机才能立即启动。请指定此类数据存储，且不要指定单个磁盘。"),
     RESTORE_TARGET(
             422,
-            "Disks are restored to a shared path or to Ceph. Name such a datastore.",
-            "磁盘只能恢复到共享目录或 Ceph 数据存储。请指定一个。"),
+            "Disks cannot be restored to a datastore of single iSCSI LUNs. Choose a shared directory, a SAN or a Ceph datastore.",
+            "磁盘不能恢复到由单个 iSCSI LUN 组成的数据存储。请选择共享目录、SAN 或 Ceph 数据存储。"),
     FIELD_FORM(400, "The field {0} is wrong. Write it like this: {1}", "字段 {0} 有误。正确写法：{1}"),
     VOLUME_FAILED(
             502,
-            "Host {1} could not do this with volume {0}: {2}. No virtual machine is touched; the volume can be deleted.",
+            "The operation on volume {0} failed on host {1}: {2}. No virtual machine is affected; the volume can be deleted.",
             "主机 {1} 未能对卷 {0} 完成该操作：{2}。虚拟机不受影响；可以删除该卷。"),
     CHANGE_NO_HOST(
             409,
@@ -240,8 +240,8 @@ public enum ProblemText implements ProblemKind {
             "虚拟机 {0} 在此期间已启动或迁移，更改将从下次启动起生效，目前可能尚未生效：{1}。"),
     SNAPSHOT_FAILED(
             502,
-            "Host {2} could not do this with snapshot {0} of {1}: {3}. The virtual machine goes on as before.",
-            "主机 {2} 未能对 {1} 的快照 {0} 完成该操作：{3}。虚拟机照常运行。"),
+            "The operation on snapshot {0} of {1} failed on host {2}: {3}. The virtual machine is not affected. Remove the cause, and try again.",
+            "主机 {2} 未能对 {1} 的快照 {0} 完成该操作：{3}。虚拟机照常运行。请排除原因后重试。"),
     SNAPSHOT_LEFT(
             409,
             "{1} has just stopped or migrated, and snapshot {0} is unfinished. Delete it, and try again.",
@@ -256,7 +256,7 @@ public enum ProblemText implements ProblemKind {
             "数据存储 {0} 的空间不足以容纳 {1}：副本需要 {2} MiB，可用的只有 {3} MiB。请删除卷、扩容，或使用其他数据存储。"),
     COPY_NO_ROOM(
             409,
-            "Volume {0} was given up before it filled datastore {1}, and begins again when there is more room. Make room there, or delete {2} to give the copy up. ({3})",
+            "The copy to volume {0} was stopped before it filled datastore {1}, and begins again when there is more room. Free some space there, or delete {2} to cancel the copy. ({3})",
             "卷 {0} 已在写满数据存储 {1} 之前中止，腾出空间后会重新开始。请腾出空间，或删除 {2} 以放弃复制。（{3}）"),
     VOLUME_LENGTH(
             411,
@@ -268,7 +268,7 @@ public enum ProblemText implements ProblemKind {
     VOLUME_BROKE_OFF(502, "Volume {0} could not be made: {1}. It is tried again.", "未能创建卷 {0}：{1}。稍后将重试。"),
     DOWNLOAD_HERE(
             422,
-            "{0} is not fetched: it leads to {1}, which other machines do not reach. Give an address that is served to others.",
+            "{0} is not fetched: it leads to {1}, a loopback, link-local or similar address that other machines do not reach. Give a URL that is reachable over the network.",
             "未下载 {0}：它指向 {1}，其他机器无法访问该地址。请提供对外提供服务的地址。"),
     DOWNLOAD_REFUSED(
             422,
@@ -322,7 +322,7 @@ public enum ProblemText implements ProblemKind {
             "{0} 不能用作客户机的用户名。请以小写字母开头，后面可用小写字母、数字、短横线和下划线。"),
     GUEST_ADDRESS(
             422,
-            "{0} is no address for the guest. Write 192.0.2.10/24 for its own, and 192.0.2.1 for others.",
+            "{0} is not a valid IP address for the guest. Write its own address like 192.0.2.10/24, and a gateway or DNS server like 192.0.2.1.",
             "{0} 不是有效的客户机地址。自身地址请写成 192.0.2.10/24，其他地址写成 192.0.2.1。"),
     PUBLIC_KEY(
             422,
@@ -339,7 +339,7 @@ public enum ProblemText implements ProblemKind {
     VM_DOWN(409, "Virtual machine {0} does not run. Start it first.", "虚拟机 {0} 未运行。请先启动。"),
     GUEST_SILENT(
             502,
-            "The guest of virtual machine {0} does not say: {1}. Install and start qemu-guest-agent inside it.",
+            "The guest agent of virtual machine {0} could not be queried: {1}. Install and start qemu-guest-agent inside the guest.",
             "虚拟机 {0} 的客户机没有回答：{1}。请在客户机内安装并启动 qemu-guest-agent。"),
     RESET_FAILED(502, "Virtual machine {0} is not reset: {1}. Try again.", "虚拟机 {0} 未能重置：{1}。请重试。"),
     DEVICE_NOT_PLUGGED(
@@ -352,7 +352,7 @@ public enum ProblemText implements ProblemKind {
             "虚拟机 {0} 从下次启动起将拥有该设备，目前是否已接上尚不确定：{1}。请在客户机内查看。"),
     DEVICE_KEPT(
             502,
-            "Virtual machine {0} keeps the device: {1}. It may still let go later; then ask again.",
+            "The device could not be removed from the running virtual machine {0}: {1}. The guest may still release it later; then repeat the removal.",
             "虚拟机 {0} 仍保留该设备：{1}。它之后仍可能释放该设备，届时请再次执行。"),
     SCREEN_DOWN(
             409, "Virtual machine {0} does not run, so it has no console. Start it first.", "虚拟机 {0} 未运行，没有控制台。请先启动。"),
@@ -362,7 +362,7 @@ public enum ProblemText implements ProblemKind {
             "无法从主机 {1} 取得虚拟机 {0} 的控制台：{2}。"),
     NO_FAILOVER(
             409,
-            "Host {0} has no failover that waits for a proof. Confirm only while one does.",
+            "Host {0} has no failover that waits for fencing, so there is nothing to confirm. Confirm a host's isolation manually only while its failover waits.",
             "主机 {0} 没有正在等待证明的故障切换，因此无需确认。"),
     HOST_BUSY(409, "Host {0} has a failover under way. Wait until it has ended.", "主机 {0} 的故障切换尚未结束。请等待。"),
     KEY_REUSED(
@@ -376,7 +376,7 @@ public enum ProblemText implements ProblemKind {
             "{0} {1} 仅应答管理节点本机程序经回环地址发出的请求。请登录该节点（双节点时为主导节点）并使用 https://127.0.0.1:7480；\"holdfast\" 不带 --server 即使用该地址。"),
     NOT_LEADER(
             503,
-            "This manager does not lead now; the one that does: {0}. Ask through the virtual IP, and try again.",
+            "This manager is not the active one (active: {0}). Connect through the virtual IP, and try again.",
             "本节点目前不是主节点；主节点：{0}。请通过虚拟 IP 访问并重试。"),
     NO_PEER(
             409,
@@ -384,8 +384,8 @@ public enum ProblemText implements ProblemKind {
             "没有另一个管理节点可以移交。请用 \"holdfast ha enable\" 添加。"),
     PEER_NOT_READY(
             409,
-            "The other management node is not known to be ready: {0}. See GET /management; with \"force\": true the leadership is given up all the same.",
-            "无法确认另一个管理节点已就绪：{0}。请查看 GET /management；加上 \"force\": true 可强制移交。"),
+            "The other management node is not known to be ready to take over: {0}. Check it with \"holdfast ha status\". To switch over anyway, use --force (\"force\": true).",
+            "无法确认另一个管理节点已就绪：{0}。请用 \"holdfast ha status\" 查看；如仍要切换，请使用 --force（\"force\": true）。"),
     ALREADY_PAIR(
             409,
             "This node is one of a pair already. See \"holdfast ha status\".",
@@ -412,11 +412,11 @@ public enum ProblemText implements ProblemKind {
             "主机 {0} 缺少仲裁程序。请在该主机上安装 Debian 的 galera-arbitrator-4，或在 agent.properties 中设置 arbiter.program。"),
     ARBITER_NOT_NOW(
             409,
-            "The arbiter is not touched while not both nodes' databases are known to serve: a vote less or elsewhere could stop writes just then. See \"holdfast ha status\", and try again when both are primary.",
+            "The arbiter cannot be changed unless the databases of both management nodes are known to be in service, because they could lose their quorum. See \"holdfast ha status\", and try again when both are primary.",
             "只有确认两个节点的数据库都在提供服务时，才会改动仲裁服务：否则减少或移动一票可能导致停止写入。请查看 \"holdfast ha status\"，待两者恢复后重试。"),
     ARBITER_ELSEWHERE(
             409,
-            "An arbiter is counted already that no host's agent runs, on {0}; a second one would be a fourth vote. End it first: \"holdfast-supervisor undo\" there.",
+            "A standalone arbiter on {0} already votes in the quorum; a second one would be a fourth vote. Remove it first: run \"holdfast-supervisor undo\" there.",
             "机器 {0} 上已有一个不由代理运行的仲裁服务在计票；再加一个就是第四票。请先在该机器上结束它：\"holdfast-supervisor undo\"。"),
     ARBITER_NO_PAIR(
             409,
@@ -424,7 +424,7 @@ public enum ProblemText implements ProblemKind {
             "单个管理节点不需要仲裁。请先添加第二个管理节点：\"holdfast ha enable … --arbiter 主机\"。"),
     ARBITER_NOT_ON_HOST(
             409,
-            "No host's agent runs the arbiter. One on a machine of its own is ended there: \"holdfast-supervisor undo\".",
+            "The arbiter (the quorum's third vote) does not run on a managed host, so it cannot be removed from here. To remove a standalone arbiter, run \"holdfast-supervisor undo\" on its machine.",
             "没有主机在运行仲裁服务。独立机器上的仲裁服务须在该机器上结束：\"holdfast-supervisor undo\"。"),
     ARBITER_HERE(
             409,
@@ -432,7 +432,7 @@ public enum ProblemText implements ProblemKind {
             "主机 {0} 正在运行仲裁服务。请先移走：\"holdfast arbiter enable 其他主机\"。"),
     ARBITER_CODE(
             400,
-            "The field arbiterCode is missing: {0} is a machine without an agent, and has printed a code. A host's name needs none.",
+            "The field arbiterCode is missing. For the standalone machine {0}, give the code that it printed when it was prepared as the arbiter. Or give the name of a managed host, which needs no code.",
             "缺少字段 arbiterCode：{0} 是没有代理的机器，请填写它显示的代码。使用主机名时不需要代码。"),
     OUTCOME_UNKNOWN(
             503,

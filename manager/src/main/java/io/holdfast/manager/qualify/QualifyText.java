@@ -52,7 +52,7 @@ enum QualifyText {
             "The array can't lock this host out. If it forgets reservations without power, the host needs a watchdog that resets it within {0} ms. Choose a lease profile that the watchdog keeps, and see on the host: journalctl -u holdfast-agent",
             "阵列无法隔离该主机。如果阵列断电后会丢失预留，主机需要能在 {0} 毫秒内重置的看门狗。请选择看门狗能够满足的租约配置，并在该主机上查看：journalctl -u holdfast-agent"),
     NOT_KEPT_OUT(
-            "The host still writes without its key. This array locks nobody out: ask its maker about persistent reservations.",
+            "The host still writes after its SCSI reservation key was removed, so this array cannot fence hosts. Ask its vendor about persistent reservations.",
             "主机在没有密钥时仍能写入。该阵列无法隔离主机：请向厂商咨询持久预留。"),
     NOT_ASKED("It was not asked for.", "未要求此项。"),
     RESET("It came {0} ms after the last food. The watchdog reports {1} ms.", "最后一次喂狗后 {0} 毫秒重置。看门狗报告的时间为 {1} 毫秒。"),
@@ -60,7 +60,7 @@ enum QualifyText {
             "It came {0} ms after the last food, but the watchdog reports {1} ms. Failovers count with the longer time now. See \"holdfast check\".",
             "最后一次喂狗后 {0} 毫秒才重置，而看门狗报告的时间为 {1} 毫秒。故障切换今后按较长的时间计算。请查看 \"holdfast check\"。"),
     NEVER_RESET(
-            "None came, and the watchdog is fed again. An expired lease proves nothing of this host. Enable the watchdog in the firmware, or choose another one.",
+            "The watchdog did not reset the host during the test, so HA cannot rely on this host to fence itself. Enable the watchdog in the firmware, or choose another one.",
             "没有发生重置，现已恢复喂狗。租约过期不能证明该主机已隔离。请在固件中启用看门狗，或改用其他看门狗。"),
     AWAITS_RESET("The watchdog gets no food. The host should reset and boot.", "已停止喂狗。主机应当重置并重新启动。"),
     AWAITS_BOOT("It waits for the host to boot.", "正在等待主机启动。"),
@@ -86,8 +86,8 @@ enum QualifyText {
     SILENT("Host {0} does not report. Switch it on, and look at its agent.", "主机 {0} 没有上报。请开机并检查其代理。"),
     OLD_AGENT("The agent of host {0} is too old to measure. Upgrade it.", "主机 {0} 的代理版本过旧，无法测量。请升级。"),
     UNQUIET(
-            "A failover is under way, or the manager trusts its database no more. Deal with that first.",
-            "有故障切换正在进行，或管理节点不再信任其数据库。请先处理。"),
+            "A host cannot be tested while a failover is under way or HA is paused (freeze), as after a restore of the manager. Wait for the failover, or resume HA.",
+            "故障切换正在进行，或高可用已暂停（例如恢复管理节点之后），此时无法测试主机。请等待故障切换结束，或恢复高可用。"),
     NO_WATCHDOG("Host {0} has no armed watchdog. Leave that step out.", "主机 {0} 没有已启用的看门狗。请略过该步骤。"),
     LEADS_HERE(
             "The leading manager runs on host {0}, so it is not reset. Leave the resets out, or type first: holdfast ha switch-over",
@@ -105,7 +105,7 @@ enum QualifyText {
             "Host {0} serves datastore {1}, so it is not reset. Leave the resets out.",
             "主机 {0} 为数据存储 {1} 提供服务，因此不能重置。请略过重置。"),
     FOREIGN_BMC(
-            "No BMC has shown by its GUID that it belongs to host {0}, so nothing is switched off. Check the BMC, or leave the power-off out.",
+            "The power-off test is refused, because no BMC has shown by its GUID that it belongs to host {0}. Check the BMC's address, or skip that test.",
             "没有 BMC 能通过 GUID 证明其属于主机 {0}，因此不会断电。请检查 BMC，或略过断电。");
 
     private final String english;

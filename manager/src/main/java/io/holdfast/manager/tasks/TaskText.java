@@ -40,7 +40,7 @@ public enum TaskText {
             "The manager that did this import has stopped. Delete the volumes {0}, and import again.",
             "执行此导入的管理节点已停止。请删除卷 {0}，然后重新导入。"),
     SILENT(
-            "The command has said nothing for {0} minutes. Look at its terminal, or type it again.",
+            "The command that runs this task has reported no progress for {0} minutes. Check its terminal, or run it again.",
             "该命令已有 {0} 分钟没有消息。请查看其终端，或重新执行。"),
     SETUP_INTERRUPTED(
             "The program that did this work has ended. See \"holdfast ha status\".",
@@ -60,7 +60,7 @@ public enum TaskText {
     STARTED_ELSEWHERE(
             "{0} runs on host {1}, because the chosen host could no longer take it.", "所选主机已无法接收 {0}，它现在运行在主机 {1} 上。"),
     CREATION_GIVEN_UP(
-            "No manager could go on with this in time. Delete the volumes {0} if no VM has them, and create it again.",
+            "The creation of the VM was interrupted, and no manager could resume it in time. Delete the volumes {0} if no VM uses them, and create the VM again.",
             "没有管理节点能及时继续此任务。若卷 {0} 未被虚拟机使用，请删除它们，然后重新创建。"),
     NOT_MOVED("{0} does not run on host {1}. Its events say why.", "{0} 未在主机 {1} 上运行。原因见其事件。"),
     NOT_A_NODE("{0} has not become a node. See \"holdfast spare list\".", "{0} 未能成为管理节点。请查看 \"holdfast spare list\"。"),
@@ -73,7 +73,9 @@ public enum TaskText {
             "Host {0} is being qualified, and may lose its power. Wait until that task has ended.",
             "正在对主机 {0} 进行验收测量，它可能断电。请等待该任务结束。"),
     TOO_LONG("The field {0} has more than {1} characters. Shorten it.", "字段 {0} 超过 {1} 个字符。请缩短。"),
-    NOT_ANNOUNCED("The manager itself follows the task \"{0}\". Only read it.", "任务“{0}”由管理节点自行跟踪，只能查看。");
+    NOT_ANNOUNCED(
+            "The progress of the task \"{0}\" is maintained by the manager. A client can read it, but not update it.",
+            "任务“{0}”由管理节点自行跟踪，只能查看。");
 
     private final String english;
     private final String chinese;

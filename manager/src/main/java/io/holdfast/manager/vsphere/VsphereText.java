@@ -161,10 +161,10 @@ enum VsphereText {
             "{0} has not shut down within {1} minutes. Its power was not cut. Look at it in vSphere.",
             "{0} 在 {1} 分钟内未能关机，也未被断电。请在 vSphere 中查看。"),
     NO_RANGES(
-            "{0} does not serve parts of a file, so no VM can start from it at once. Ask its vCenter instead, or copy the VM in full.",
+            "{0} does not serve parts of a file (HTTP range requests), so a VM cannot start here before its disks are copied. Import through its vCenter instead, or copy the VM in full.",
             "{0} 不支持按范围读取文件，因此虚拟机无法从中立即启动。请改用其 vCenter，或完整复制该虚拟机。"),
     NO_DIRECTORY(
-            "A VM starts at once only in a shared directory, and {0} is none. Choose one, and migrate the disks later. Or copy the VM in full.",
+            "A VM can start before its disks are copied only in a shared directory, such as NFS, and datastore {0} is not one. Choose one, and migrate the disks later. Or copy the VM in full.",
             "只有共享目录上的虚拟机才能立即启动，而 {0} 不是。请选择共享目录，之后再迁移磁盘；或完整复制该虚拟机。"),
     ENCRYPTED_DRIVERS(
             "Drivers can't be installed into an encrypted VM. Import it without them, or encrypt it afterwards.",
@@ -205,13 +205,14 @@ enum VsphereText {
             "批次 {0} 正在测试、正在切换或已完成。请先结束该操作，或新建批次。"),
     WAVE_NO_TEST("Wave {0} is not being tested.", "批次 {0} 不在测试中。"),
     WAVE_NOT_CANCELLABLE(
-            "Wave {0} is not being cut over, or its VMs have begun to start here.", "批次 {0} 不在切换中，或其虚拟机已开始在本平台启动。"),
-    WAVE_IMPORT_FAILED("{0} has not come: {1}", "{0} 未能导入：{1}"),
+            "Migration wave {0} cannot be cancelled: it is not being cut over, or its VMs have begun to start here.",
+            "批次 {0} 不在切换中，或其虚拟机已开始在本平台启动。"),
+    WAVE_IMPORT_FAILED("{0} could not be imported: {1}", "{0} 未能导入：{1}"),
     WAVE_NOT_STARTED(
             "{0} does not run, so the VMs after it were not started. Its events say why. Start them yourself.",
             "{0} 未运行，因此其后的虚拟机均未启动。原因见其事件。请自行启动它们。"),
     WAVE_HAS_RUN(
-            "{0} has run here, so the wave does not go back. Start the others yourself.",
+            "{0} has run here already, so the migration wave is not rolled back to vSphere. Start its other VMs here yourself.",
             "{0} 已在本平台运行过，因此批次不再回退。请自行启动其余虚拟机。"),
     OLD_AGENT("A host's agent is too old to convert {0}. Upgrade the hosts.", "主机代理版本过旧，无法转换 {0}。请升级主机。");
 

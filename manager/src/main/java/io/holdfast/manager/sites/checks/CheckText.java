@@ -10,7 +10,7 @@ public enum CheckText {
             "The peer site {0} has no network {1}. Add it there, or map {2} to one of: {3}",
             "对端站点 {0} 没有网络 {1}。请在对端添加，或将 {2} 映射到以下网络之一：{3}"),
     TARGET_DRILL_NETWORK(
-            "The peer site {0} has no network {1} for drills. Add it there, or choose an isolated one of: {2}",
+            "The peer site {0} has no network {1} for test failovers. Add it there, or choose an isolated one of: {2}",
             "对端站点 {0} 没有用于演练的网络 {1}。请在对端添加，或从以下网络中选择一个隔离网络：{2}"),
     TARGET_DATASTORE(
             "The peer site {0} has no datastore {1}. Add it there, or give the plan one of: {2}",
@@ -22,7 +22,7 @@ public enum CheckText {
             "The peer site {0} has another recovery plan named {1}. Choose another name, or remove that plan there.",
             "对端站点 {0} 已有另一个名为 {1} 的恢复计划。请改用其他名称，或在对端移除该计划。"),
     UNCHECKED(
-            "The plan was not checked against {0}, which does not answer or runs 0.3.0. Look at its problems later, and run a drill.",
+            "The plan was not checked against {0}, which does not answer or runs 0.3.0. Check the plan for problems later, and run a test failover.",
             "{0} 没有应答或运行的是 0.3.0，因此未与其核对该计划。请稍后查看计划的问题，并执行一次演练。"),
     UNUSED_MAPPING(
             "These mappings match no network adapter of the plan: {0}. Correct or remove them.",
