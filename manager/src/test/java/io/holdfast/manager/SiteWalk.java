@@ -2,6 +2,7 @@ package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.site.SiteLeaseRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,11 +18,13 @@ final class SiteWalk {
     static final String PLAN = "/recovery-plans/shop";
 
     private static final String WITHOUT_PROOF = ", 'withoutProof': true";
-    private static final int STEPS = 14;
+    private static final int STEPS = 16;
+    private static final int LEASE_SECONDS = SiteLeaseRule.EXPIRY_MILLIS / 1000;
     private static final int ROUNDS_OF_ADVICE = 12;
 
     private final TwoSites sites;
     private final TwinReplication hosts;
+    private final SiteWalkWitness witness;
     private final Random random;
     private final List<String> log;
     private final List<SiteWalkDesk> desks = new ArrayList<>();
@@ -32,19 +35,26 @@ final class SiteWalk {
     /** A person has vouched for the other site without looking, or has restored a database. */
     private boolean vouched;
 
-    SiteWalk(TwoSites sites, long seed, List<String> log) {
+    SiteWalk(TwoSites sites, SiteWalkWitness witness, long seed, List<String> log) {
+        this.witness = witness;
         this.sites = sites;
         this.log = log;
         random = new Random(new SplittableRandom(seed).nextLong());
         hosts = sites.a.agents.replication;
         hosts.historyBytes = random.nextInt(3);
         vms.addAll(List.of(sites.runningVm(sites.a), sites.runningVm(sites.a), sites.runningVm(sites.a)));
-        desks.add(new SiteWalkDesk("a", sites.a, random.nextInt(8) == 0, log));
-        desks.add(new SiteWalkDesk("b", sites.b, random.nextInt(8) == 0, log));
+        desks.add(new SiteWalkDesk("a", sites.a, random.nextInt(8) == 0, log, () -> pass(1)));
+        desks.add(new SiteWalkDesk("b", sites.b, random.nextInt(8) == 0, log, () -> pass(1)));
     }
 
     void play() {
-        desks.getFirst().setPlan(vms.subList(0, 2));
+        desks.forEach(desk -> desk.world.addRepository());
+        boolean witnessed = random.nextInt(3) == 0;
+        if (witnessed) {
+            desks.forEach(witness::setAt);
+        }
+        desks.getFirst().setPlan(vms.subList(0, 2), ", 'witness': " + witnessed);
+        pass(witnessed ? 8 : 1);
         sites.awaitRpo("shop");
         if (random.nextInt(4) == 0) {
             any(desks).backUpOrRestore();
@@ -52,6 +62,8 @@ final class SiteWalk {
         for (int step = 0; step < STEPS; step++) {
             if (random.nextInt(4) == 0) {
                 fault();
+            } else if (random.nextInt(4) == 0) {
+                administer(any(vms));
             } else {
                 verb(any(vms));
             }
@@ -60,14 +72,20 @@ final class SiteWalk {
         hosts.settleFailure = "";
         boolean lost = random.nextInt(3) == 0;
         if (lost) {
-            desks.remove(any(desks));
+            witness.cut.add(desks.remove(random.nextInt(2)).name);
         }
         log.add("the advice is followed at "
                 + desks.stream().map(desk -> desk.name).toList());
-        pass(3);
-        desks.forEach(SiteWalk::adoptIfRestored);
-        sites.cutLink(lost);
-        pass(3);
+        hosts.cut = lost;
+        sites.tellAddresses();
+        sites.a.until("the link", () -> {
+            pass(3);
+            desks.forEach(this::followLinkProblem);
+            return desks.stream()
+                    .allMatch(desk -> desk.peerSite().path("state").asText().equals("connected") != lost);
+        });
+        // A lease that nobody renews must have expired before the guests count as running.
+        pass(hosts.leases.orders.isEmpty() ? 3 : LEASE_SECONDS);
         // Without a loss or a deletion, some site must have whole disks, whatever the sites say.
         rescue(vms.stream()
                 .filter(vm -> (!lost && !deleted.contains(vm))
@@ -93,6 +111,9 @@ final class SiteWalk {
     private void pass(int seconds) {
         for (int second = 0; second < seconds; second++) {
             sites.a.agents.advance(Duration.ofSeconds(1));
+            hosts.leases.renew(
+                    sites.a.agents.clock.get().monotonicNanos(),
+                    hosts.cut ? List.of() : List.of(sites.address(sites.a), sites.address(sites.b)));
             for (String vm : vouched ? List.<String>of() : vms) {
                 assertThat(running(vm)).as("the sites that run " + vm).hasSizeLessThan(2);
             }
@@ -105,7 +126,7 @@ final class SiteWalk {
 
     private void fault() {
         SiteWalkDesk desk = any(desks);
-        switch (random.nextInt(7)) {
+        switch (random.nextInt(hosts.leases.orders.isEmpty() ? 7 : 11)) {
             case 0, 1, 2 -> {
                 hosts.cut = !hosts.cut;
                 sites.tellAddresses();
@@ -115,9 +136,19 @@ final class SiteWalk {
                 log.add(desk.name + " gets a new leader");
                 desk.world.replaceLeader();
             }
-            default -> vouched |= desk.backUpOrRestore();
+            case 6 -> vouched |= desk.backUpOrRestore();
+            case 7 -> witness.cut.clear();
+            case 8 -> witness.cut.add(desk.name);
+            default -> {
+                // A dead router takes both links of a site.
+                witness.cut.add(at("primary").name);
+                hosts.cut = true;
+                sites.tellAddresses();
+                SiteWalkDesk standby = at("standby");
+                standby.outcome(standby.confirmed("failover", ""));
+            }
         }
-        log.add("link cut: " + hosts.cut + "; " + hosts.settleFailure);
+        log.add("link cut: " + hosts.cut + "; without witness: " + witness.cut + "; " + hosts.settleFailure);
     }
 
     private void verb(String vm) {
@@ -167,6 +198,67 @@ final class SiteWalk {
         }
     }
 
+    /** The verbs that move no VM. */
+    private void administer(String vm) {
+        SiteWalkDesk primary = at("primary");
+        SiteWalkDesk standby = at("standby");
+        SiteWalkDesk desk = any(desks);
+        switch (random.nextInt(10)) {
+            case 0 -> desk.pairAnew(other(desk));
+            case 1 -> {
+                desk.ask("DELETE", desk.peerPath(), "");
+                sites.tellAddresses();
+            }
+            case 2 ->
+                desk.ask("PUT", desk.peerPath(), any(List.of("{'newCode': true}", "{'bytesPerSecond': 1000000}")));
+            case 3 -> desk.ask("DELETE", desk.peerPath() + "/witness", "");
+            case 4 -> {
+                desks.forEach(witness::setAt);
+                primary.setPlan(primary.members(), ", 'witness': " + random.nextBoolean());
+            }
+            case 5 -> standby.ask("PATCH", "/replica-retention", "{'hours': 1, 'minutes': " + random.nextInt(2) + "}");
+            case 6 -> {
+                String points = "/vms/" + vm + "/points";
+                String point = standby.ask("POST", points, "{'name': 'p" + log.size() + "'}")
+                        .body()
+                        .path("id")
+                        .asText("none");
+                pass(2);
+                standby.ask("DELETE", points + "/" + point, "");
+            }
+            case 7 -> {
+                if (standby.ask("DELETE", "/vms/" + vm + "?disks=true", "").status() < 300) {
+                    deleted.add(vm);
+                }
+            }
+            default -> seed(primary, vms.getLast());
+        }
+    }
+
+    private void seed(SiteWalkDesk primary, String vm) {
+        RestClient.Answer backup = primary.ask("POST", "/vms/" + vm + "/backups", "{'repository': 'nas'}");
+        if (backup.status() < 300) {
+            primary.outcome(backup);
+            other(primary).world.agents.repository.backups.putAll(primary.world.agents.repository.backups);
+            primary.onPlan("pause", "{}");
+            primary.setPlan(Stream.concat(primary.members().stream(), Stream.of(vm))
+                    .distinct()
+                    .toList());
+            pass(6);
+            other(primary)
+                    .onVm(
+                            vm,
+                            "seed",
+                            "{'repository': 'nas', 'backup': '"
+                                    + backup.body().path("taskId").asText() + "'}");
+            primary.onPlan(any(List.of("resume", "resume", "verify")), "{}");
+        }
+    }
+
+    private SiteWalkDesk other(SiteWalkDesk desk) {
+        return desks.get(1 - desks.indexOf(desk));
+    }
+
     private void vouch(RestClient.Answer answer) {
         vouched |= answer.status() < 300;
     }
@@ -186,8 +278,16 @@ final class SiteWalk {
         }
     }
 
+    private void followLinkProblem(SiteWalkDesk desk) {
+        adoptIfRestored(desk);
+        if (desks.size() == 2 && desk.peerSite().path("problem").toString().contains("--new-code")) {
+            desk.pairAnew(other(desk));
+            pass(4);
+        }
+    }
+
     /** Until then, a restored manager does not answer its peer. */
-    private static void adoptIfRestored(SiteWalkDesk desk) {
+    static void adoptIfRestored(SiteWalkDesk desk) {
         List<String> unknown = new ArrayList<>();
         while (desk.alarms().contains("alarm-old-") && unknown.size() < STEPS) {
             String said = desk.outcome(desk.ask(
@@ -213,10 +313,23 @@ final class SiteWalk {
         if (alarms.contains("alarm-home-unconfirmed") && desks.size() == 1) {
             desk.confirmed("confirm-home", "");
         }
+        if (alarms.contains("alarm-site-lease-unknown")) {
+            thaw(desk, alarms.replaceFirst(".*under the site lease ([0-9a-f-]+).*", "$1"));
+        } else if (alarms.contains("alarm-site-frozen")) {
+            thaw(desk, "shop");
+        }
         for (String vm : vms) {
             if (alarms.contains(vm + " runs here and at") && running(vm).size() == 2) {
                 desk.outcome(desk.onVm(vm, "stop", "{'force': true}"));
             }
+        }
+    }
+
+    private void thaw(SiteWalkDesk desk, String lease) {
+        String said = desk.outcome(
+                desk.ask("POST", "/site-leases/" + lease + "/actions/thaw", "{'confirm': '" + lease + "'}"));
+        if (said.contains("stop the witness") && desks.size() == 1) {
+            witness.cut.add(desk.name);
         }
     }
 
@@ -252,7 +365,7 @@ final class SiteWalk {
             return desk.outcome(desk.onVm(vm, "recover", "{'start': true}"));
         }
         if (said.contains("recovery-plan remove-vm")) {
-            takeOut(desks.get(1 - desks.indexOf(desk)), vm);
+            takeOut(other(desk), vm);
         } else if (said.contains("cancel")) {
             desk.cancelTasks();
         } else if (said.contains("holdfast vm accept")) {

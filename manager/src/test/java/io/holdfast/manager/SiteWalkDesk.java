@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,9 +16,11 @@ final class SiteWalkDesk {
     final String name;
     final TaskWorld world;
     private final List<String> log;
+    private final Runnable waitASecond;
     private final List<String> people = new ArrayList<>();
 
-    SiteWalkDesk(String name, TaskWorld world, boolean fourEyes, List<String> log) {
+    SiteWalkDesk(String name, TaskWorld world, boolean fourEyes, List<String> log, Runnable waitASecond) {
+        this.waitASecond = waitASecond;
         this.name = name;
         this.world = world;
         this.log = log;
@@ -57,14 +58,39 @@ final class SiteWalkDesk {
         return onPlan(action, "{'confirm': 'shop'" + more + "}");
     }
 
+    String peer() {
+        return name.equals("a") ? "b" : "a";
+    }
+
+    String peerPath() {
+        return "/peer-sites/" + peer();
+    }
+
+    JsonNode peerSite() {
+        return world.get("/peer-sites").at("/items/0");
+    }
+
+    void pairAnew(SiteWalkDesk other) {
+        String code =
+                ask("PUT", peerPath(), "{'newCode': true}").body().path("code").asText();
+        other.ask("PUT", other.peerPath(), "{'code': '" + code + "'}");
+    }
+
     RestClient.Answer setPlan(List<String> vms) {
+        return setPlan(
+                vms,
+                ", 'witness': "
+                        + world.get("/recovery-plans").at("/items/0/witness").asBoolean());
+    }
+
+    RestClient.Answer setPlan(List<String> vms, String more) {
         return vms.isEmpty()
                 ? ask("DELETE", SiteWalk.PLAN, "")
                 : ask(
                         "PUT",
                         SiteWalk.PLAN,
-                        "{'site': '%s', 'waitSeconds': 10, 'groups': [{'vms': ['%s']}]}"
-                                .formatted(name.equals("a") ? "b" : "a", String.join("', '", vms)));
+                        "{'site': '%s', 'waitSeconds': 10, 'groups': [{'vms': ['%s']}]%s}"
+                                .formatted(peer(), String.join("', '", vms), more));
     }
 
     JsonNode plan() {
@@ -94,8 +120,12 @@ final class SiteWalkDesk {
                         && (its.path("whole").asBoolean() || !its.path("points").isEmpty()));
     }
 
+    /** A frozen guest does not count. */
     boolean runs(String vm) {
-        return world.state(vm).equals("running");
+        JsonNode its = vm(vm);
+        return its.path("state").asText().equals("running")
+                && !world.agents.replication.leases.frozen(
+                        its.path("id").asText(), world.agents.clock.get().monotonicNanos());
     }
 
     String alarms() {
@@ -117,12 +147,12 @@ final class SiteWalkDesk {
                 .forEach(task -> ask("POST", "/tasks/" + task.path("id").asText() + "/actions/cancel", ""));
     }
 
-    /** What a person reads: the refusal, or the task when it has ended or has had half a minute. */
+    /** What a person reads: the refusal, or the task when it has ended or has had longer than a site lease lasts. */
     String outcome(RestClient.Answer answer) {
         JsonNode told = answer.body();
         String task = told.path("taskId").asText();
-        for (int second = 0; second < 30 && !task.isEmpty() && !told.hasNonNull("endedAt"); second++) {
-            world.agents.advance(Duration.ofSeconds(1));
+        for (int second = 0; second < 50 && !task.isEmpty() && !told.hasNonNull("endedAt"); second++) {
+            waitASecond.run();
             told = world.get("/tasks/" + task);
         }
         String text = answer.status() < 300

@@ -11,8 +11,6 @@ import io.holdfast.protocol.agent.Replicate;
 import io.holdfast.protocol.agent.ReplicationStatus;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.agent.Sending;
-import io.holdfast.protocol.agent.SiteLeaseOrder;
-import io.holdfast.protocol.agent.SiteLeaseStatus;
 import io.holdfast.protocol.agent.SiteLink;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.VerifyOrder;
@@ -55,12 +53,7 @@ final class TwinReplication {
     /** Those that hold now, by VM. */
     final Map<String, VerifyOrder> verifyOrders = new ConcurrentHashMap<>();
 
-    /** The last order for each site lease, by its home's number. */
-    final Map<Long, SiteLeaseOrder> siteLeases = new ConcurrentHashMap<>();
-    /** Is merged into what each host says of its site leases. */
-    volatile SiteLeaseStatus leaseTrouble = SiteLeaseStatus.getDefaultInstance();
-
-    private final Map<TwinRuns, Map<Long, SiteLeaseOrder>> held = new HashMap<>();
+    final TwinSiteLeases leases = new TwinSiteLeases();
 
     /** By the replica's id. */
     private final Map<String, Journal> journals = new HashMap<>();
@@ -212,18 +205,7 @@ final class TwinReplication {
 
     synchronized ReplicationStatus.Builder order(Replicate order, TwinRuns host, Now now) {
         ReplicationStatus.Builder status = ReplicationStatus.newBuilder().setKnowsRetention(knowsRetention);
-        Map<Long, SiteLeaseOrder> leases = held.computeIfAbsent(host, _ -> new HashMap<>());
-        leases.values().removeIf(lease -> lease.getVmIdsList().stream().noneMatch(host.running::containsKey));
-        for (SiteLeaseOrder lease : order.getSiteLeasesList()) {
-            leases.put(lease.getHome(), lease);
-            siteLeases.put(lease.getHome(), lease);
-        }
-        leases.values()
-                .forEach(lease -> status.addSiteLeasesBuilder()
-                        .setPlan(lease.getPlan())
-                        .setHome(lease.getHome())
-                        .setEdition(order.getSiteLeasesList().contains(lease) ? lease.getEdition() : 0)
-                        .mergeFrom(leaseTrouble));
+        status.addAllSiteLeases(leases.take(order.getSiteLeasesList(), host, now.monotonicNanos()));
         for (Receiving taking : order.getReceivingsList()) {
             if (journals.get(taking.getVmId()) instanceof Journal journal
                     && host.runs(taking.getVmId(), journal.run.getVm().getRun())) {

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.protocol.agent.SiteLeaseOrder;
 import io.holdfast.protocol.agent.SiteLeaseStatus;
-import io.holdfast.protocol.site.LeaseWire;
-import io.holdfast.protocol.site.Question;
 import io.holdfast.protocol.site.SiteWitness;
-import io.holdfast.protocol.site.Standing;
 import io.holdfast.protocol.site.WitnessCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -75,16 +72,13 @@ class WitnessedPlanTest {
     }
 
     private SiteLeaseOrder lease() {
-        return Objects.requireNonNull(hosts.siteLeases.get(1L));
+        return Objects.requireNonNull(hosts.leases.orders.get(1L));
     }
 
     private boolean grants(boolean ofWitness) throws IOException {
-        Question question = Question.of(Question.Kind.GRANT, lease().getPlan(), new Standing(1, 0));
-        byte[] key = lease().getKey().toByteArray();
+
         String url = ofWitness ? lease().getWitnessUrl() : "http://127.0.0.1:" + b.manager.manager.restPort();
-        return question.read(LeaseWire.ask(url, List.of(question.line(key))).getFirst(), key)
-                .standing()
-                .grants(1);
+        return TwinSiteLeases.ask(lease(), url);
     }
 
     private String failOver() {
@@ -146,23 +140,23 @@ class WitnessedPlanTest {
                 .isEqualTo("site-witness-fails");
         assertThat(b.send("PUT", "/peer-sites/a/witness", "{'address': 'a b'}").status())
                 .isEqualTo(400);
-        hosts.leaseTrouble =
+        hosts.leases.trouble =
                 SiteLeaseStatus.newBuilder().setWitnessProblem("no route").build();
         a.agents.advance(Duration.ofSeconds(2));
         b.must("PUT", "/peer-sites/a/witness", naming(witness.code()));
         await(a, "problems", "no route");
         assertThat(lease().getVmIdsList()).isEmpty();
-        hosts.leaseTrouble = SiteLeaseStatus.getDefaultInstance();
+        hosts.leases.trouble = SiteLeaseStatus.getDefaultInstance();
         await(b, "failoverProof", "witness");
         assertThat(b.send("DELETE", "/peer-sites/a/witness", "").code()).isEqualTo("site-witness-in-use");
 
-        hosts.leaseTrouble = SiteLeaseStatus.newBuilder()
+        hosts.leases.trouble = SiteLeaseStatus.newBuilder()
                 .setStandbyProblem("no route")
                 .addFrozenVmIds(lease().getVmIds(0))
                 .build();
         sites.cutLink(true);
         assertThat(a.get("/alarms").toString()).contains("alarm-site-leg-lost", "alarm-site-frozen");
-        hosts.leaseTrouble = SiteLeaseStatus.getDefaultInstance();
+        hosts.leases.trouble = SiteLeaseStatus.getDefaultInstance();
         set(false);
         await(a, "problems", "site-still-guarded");
         a.agents.advance(Duration.ofSeconds(3));

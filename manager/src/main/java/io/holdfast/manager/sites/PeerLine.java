@@ -230,6 +230,9 @@ final class PeerLine {
                         HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MOST_BYTES));
         try {
             HttpResponse<String> answer = asked.get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+            if (answer.statusCode() == 409 && answer.body().contains(SiteText.OLD_DATABASE.code())) {
+                throw SiteText.PEER_SAYS.refusal(peer.name(), SiteText.OLD_DATABASE.of());
+            }
             if (answer.statusCode() != 200) {
                 throw SiteText.UNREACHABLE.refusal(peer.name(), SiteText.LINK_STATUS.of(answer.statusCode()));
             }

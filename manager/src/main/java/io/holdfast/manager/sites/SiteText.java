@@ -23,8 +23,8 @@ enum SiteText {
             "The peer site {0} has not responded recently. Check the link, and try again.",
             "最近没有收到对端站点 {0} 的消息。请检查链路后重试。"),
     NOT_PAIRED(
-            "The peer site {0} does not know this one. Add this site there, with the same code.",
-            "对端站点 {0} 不认识本站点。请在对端使用同一配对码添加本站点。"),
+            "The peer site {0} does not know this one. Add this site there, with the same code. If the code is lost or a manager was restored, pair anew: holdfast peer-site set {0} --new-code",
+            "对端站点 {0} 不认识本站点。请在对端使用同一配对码添加本站点。如果配对码已丢失或管理节点已从备份恢复，请重新配对：holdfast peer-site set {0} --new-code"),
     ITSELF(
             "The address of {0} points to this site itself. Enter the address of the other site.",
             "{0} 的地址指向本站点自身。请更正。"),
@@ -44,8 +44,8 @@ enum SiteText {
             "Another recovery plan is named {0}. Remove it, or choose another name.",
             "已有另一个名为 {0} 的恢复计划。请移除它，或改用其他名称。"),
     TWIN(
-            "{0} is an ordinary VM at this site, so it may run at both. Delete one of the two.",
-            "{0} 在本站点是普通虚拟机，可能在两个站点同时运行。请删除其中一台。"),
+            "{0} is an ordinary VM at this site, and not a replica, so it may run at both sites. Keep the one with the current data, and delete the other.",
+            "{0} 在本站点是普通虚拟机，可能在两个站点同时运行。请保留数据最新的一台，并删除另一台。"),
     PLAN_UNKNOWN(
             "The peer site {0} does not have this plan. If that lasts, remove it here.",
             "对端站点 {0} 没有此计划。如果情况持续，请在本站点移除它。"),
@@ -67,7 +67,9 @@ enum SiteText {
     ON_REPLICAS(
             "The plan {0} works on replicas. Use the actions test-failover and failover.",
             "计划 {0} 基于容灾副本。请使用 test-failover 和 failover 操作。"),
-    BUSY("A run of {0} is under way. Wait for its task, or cancel it.", "{0} 正在执行。请等待其任务结束，或取消该任务。"),
+    BUSY(
+            "A test failover, switch-over or failover of {0} is under way. Wait for its task, or cancel it.",
+            "{0} 正在执行。请等待其任务结束，或取消该任务。"),
     ENDING(
             "The plan {0} is being removed, and waits for {1}. If that site is lost for good, force the removal.",
             "计划 {0} 正在移除，正在等待 {1}。如果该站点已永久丢失，请强制移除。"),
@@ -138,7 +140,7 @@ enum SiteText {
     NOT_DOWN(
             "{0} has not shut down in time, so the VMs stay at this site. Stop it yourself, or raise its shutdown grace.",
             "{0} 未能及时关机，虚拟机留在本站点。请手动停止它，或延长其关机宽限时间。"),
-    NOT_STARTED("It has not started within {0} s.", "未能在 {0} 秒内启动。"),
+    NOT_STARTED("The VM has not started within {0} s. Its events say why.", "未能在 {0} 秒内启动。原因见其事件。"),
     SILENT(
             "It runs, but neither a service nor its guest agent has answered within {0} s.",
             "已运行，但服务和客户机代理在 {0} 秒内均无应答。"),
@@ -155,7 +157,7 @@ enum SiteText {
     HOLDING("Taking snapshots of the replicas", "正在为容灾副本创建快照"),
     KEEPING("Keeping the copies for {0} s", "演练虚拟机保留 {0} 秒"),
     REMOVING_COPIES("Removing the copies", "正在删除演练虚拟机"),
-    NO_REPLICA("{0} is no replica. See holdfast replica list.", "{0} 不是容灾副本。请查看 holdfast replica list。"),
+    NO_REPLICA("{0} is not a replica. See holdfast replica list.", "{0} 不是容灾副本。请查看 holdfast replica list。"),
     REPEAT_FAILOVER(
             "{0} has not started at this site. Repeat the failover. Or take it out of the plan, and recover it at {1} with holdfast replica recover.",
             "{0} 未能在本站点启动。请重新执行故障切换；或将其移出计划，然后在 {1} 用 holdfast replica recover 恢复它。"),
@@ -178,20 +180,21 @@ enum SiteText {
     NO_SUCH_POINT(
             "{0} has no known point up to that time. Choose one of holdfast replica list --points, or name no time.",
             "{0} 在该时刻之前没有已知的恢复点。请从 holdfast replica list --points 中选择，或不指定时刻。"),
-    ONLY_HOURLY("The agent of host {0} keeps only hourly points. Upgrade it.", "主机 {0} 的代理只能保留每小时恢复点。请升级该代理。"),
+    ONLY_HOURLY("The agent of host {0} keeps only hourly recovery points. Upgrade it.", "主机 {0} 的代理只能保留每小时恢复点。请升级该代理。"),
     NOT_RECEIVING(
-            "No host receives {0} at this site, so its points stay as they are. Its plan says why. Without a plan, recover or delete the whole replica.",
+            "No host receives {0} at this site, so its recovery points cannot be changed. Its plan says why. Without a plan, recover or delete the whole replica.",
             "本站点没有主机在接收 {0}，因此其恢复点保持不变。原因请查看其计划。如果没有计划，请恢复或删除整个容灾副本。"),
     POINT_UNKNOWN(
-            "{0} keeps no such point. See holdfast replica list --points.",
+            "{0} has no such recovery point. See holdfast replica list --points.",
             "{0} 没有保留这样的恢复点。请查看 holdfast replica list --points。"),
-    POINT_NAME_TAKEN("A point of {0} is named {1} already. Choose another name.", "{0} 已有名为 {1} 的恢复点。请改用其他名称。"),
-    POINT_NAMED("That point of {0} is kept as {1} already. Use that name.", "{0} 的该恢复点已保存为 {1}。请使用该名称。"),
-    MANY_NAMED("{0} has {1} named points. Delete one first.", "{0} 已有 {1} 个命名恢复点。请先删除一个。"),
+    POINT_NAME_TAKEN(
+            "A recovery point of {0} is named {1} already. Choose another name.", "{0} 已有名为 {1} 的恢复点。请改用其他名称。"),
+    POINT_NAMED("That recovery point of {0} is kept as {1} already. Use that name.", "{0} 的该恢复点已保存为 {1}。请使用该名称。"),
+    MANY_NAMED("{0} has {1} named recovery points. Delete one first.", "{0} 已有 {1} 个命名恢复点。请先删除一个。"),
     POINT_IN_USE(
             "That recovery point of {0} is its newest, or a test failover uses it. Delete it later.",
             "{0} 的该恢复点是最新恢复点，或正被演练使用。请稍后再删除。"),
-    POINTS_BUSY("Another point of {0} is being changed. Try again.", "{0} 的另一个恢复点正在更改。请重试。"),
+    POINTS_BUSY("Another recovery point of {0} is being changed. Try again.", "{0} 的另一个恢复点正在更改。请重试。"),
     POINT_UNCONFIRMED(
             "The host of {0} has not confirmed that. See holdfast replica list --points, and the problems of the plan.",
             "{0} 所在的主机尚未确认该操作。请查看 holdfast replica list --points 和该计划的问题。"),
