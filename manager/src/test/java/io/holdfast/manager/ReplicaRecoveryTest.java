@@ -219,6 +219,21 @@ class ReplicaRecoveryTest {
     }
 
     @Test
+    void anOriginalBecomesAReplicaAlsoAfterItsPlanWasRemovedByForce() {
+        String[] vms = twoReplicated();
+        sites.cutLink(true);
+        a.finish("POST", "/vms/" + vms[1] + "/actions/stop", "{}");
+        b.must("DELETE", "/recovery-plans/" + vms[0] + "?force=true", "");
+        assertThat(recover(b, vms[1], WORD)).isEqualTo("done");
+
+        sites.cutLink(false);
+
+        sites.assertRunsOnlyAt(b, vms[1]);
+        sites.awaitRpo(vms[0]);
+        sites.assertRunsOnlyAt(a, vms[0]);
+    }
+
+    @Test
     void aVmWithoutAPointGoesOnAtItsFormerSite() {
         String plan = sites.replicated(a);
         String vm = sites.runningVm(a);
@@ -231,9 +246,19 @@ class ReplicaRecoveryTest {
                 .containsPattern("point_age_seconds.*vm=\"" + plan + "\".* \\d+\\.\\d+\n");
         sites.cutLink(true);
         assertThat(run(b, plan, "failover", WORD)).contains(vm);
+        assertThat(TwoSites.replication(b, plan).at("/runs/0/lostMillis").isNumber())
+                .isTrue();
         sites.cutLink(false);
         sites.assertRunsOnlyAt(b, plan);
         assertThat(run(b, plan, "switch-over", "")).contains("take it out of the plan, and recover it at a");
+        // The peer takes part in a switch-over, and hears of its end a little later.
+        a.agents.advance(Duration.ofSeconds(3));
+        a.until(
+                "its end at the peer",
+                () -> !TwoSites.replication(a, plan)
+                        .path("runs")
+                        .findValuesAsText("state")
+                        .contains("running"));
         assertThat(recover(a, vm, "")).contains("recovery-plan remove-vm " + plan + " " + vm);
         set(b, "", plan);
         b.until("its leaving", () -> replica(b, vm).path("plan").asText().isEmpty());

@@ -154,14 +154,18 @@ record PeerExchange(Sites sites, PeerLine line, PlanRuns runs, Predicate<String>
         if (sites.named(name) != null || isBackupPlan.test(name)) {
             throw SiteText.NAME_TAKEN.refusal(name);
         }
-        // As a standby, this site would tell the peer that it may start them.
+        // As a standby, this site would tell the peer that it may start them. Of one that was recovered from
+        // this plan, it tells that the peer must give it up.
         Set<String> lineages = Set.copyOf(plan.odd().lineages().values());
         for (State state : sites.frame().clusters().states()) {
             if (state.stored().old()) {
                 throw SiteText.OLD_DATABASE.refusal();
             }
             for (Vm vm : state.vms().values()) {
-                if (vm.replica() == null && lineages.contains(Lineage.of(vm))) {
+                if (vm.replica() == null
+                        && lineages.contains(Lineage.of(vm))
+                        && !(state.cluster().id().equals(peer.cluster())
+                                && sites.recoveredFrom(vm, plan.id(), primary.getHome()))) {
                     throw SiteText.TWIN.refusal(vm.name());
                 }
             }

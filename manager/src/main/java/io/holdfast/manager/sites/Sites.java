@@ -115,10 +115,14 @@ record Sites(
         return entry.vm() == null
                 && !plan.home().here()
                 && Lineage.member(entry.lineage(), plan.state().vms().values()).orElse(null) instanceof Vm vm
-                && !vm.onStandby()
+                && recoveredFrom(vm, plan.id(), plan.home().number());
+    }
+
+    boolean recoveredFrom(Vm vm, String plan, long home) {
+        return !vm.onStandby()
                 && left(vm) instanceof ReplicaPoints.Left left
-                && left.plan().equals(plan.id())
-                && left.home() == plan.home().number();
+                && left.plan().equals(plan)
+                && left.home() == home;
     }
 
     /** The replicas whose recovery is ordered, and not over. */
