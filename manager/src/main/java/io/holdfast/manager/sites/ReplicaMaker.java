@@ -5,6 +5,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Replica;
@@ -104,16 +105,19 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
     }
 
     /** The least that its journal is to have; 0: it keeps no history. */
-    static long journalBytes(Sites sites, Plan plan, ReceiverStatus status) {
+    static long journalBytes(Sites sites, Plan plan, Vm vm, ReceiverStatus status) {
+        boolean sparse = vm.datastores().stream()
+                .noneMatch(id -> plan.state().datastores().get(id) instanceof Datastore its
+                        && its.location() instanceof Datastore.Location.San);
         return status.hasHistory() || sites.sights().keepsHistories(plan.state())
-                ? Retention.journalBytes(status.getHistory())
+                ? Retention.journalBytes(status.getHistory(), sparse)
                 : 0;
     }
 
     /** Not before the receiver has opened it, for a change of the disks drops the base of a former primary. */
     private void growJournal(Vm before) {
         ReceiverStatus status = sites.sights().receiver(before);
-        long bytes = journalBytes(sites, plan, status);
+        long bytes = journalBytes(sites, plan, before, status);
         if (status.getPort() != 0 && plan.loop().state().vms().get(before.id()) instanceof Vm vm) {
             List<Disk> present =
                     vm.part().nextDisks().isEmpty() ? vm.disks() : vm.part().nextDisks();
@@ -181,7 +185,7 @@ record ReplicaMaker(Sites sites, VolumeWorks works, Plan plan) {
                         beside.datastore(),
                         Math.max(
                                 Replica.journalBytes(vm.disks()),
-                                journalBytes(sites, plan, ReceiverStatus.getDefaultInstance())))
+                                journalBytes(sites, plan, vm, ReceiverStatus.getDefaultInstance())))
                 .encryptedWith(vm.keyId());
     }
 

@@ -24,6 +24,8 @@ public record Retention(int hours, int days, int minutes, long budgetBytes) {
     private static final int MOST_MINUTES = 60;
     private static final long SMALLEST_BUDGET_BYTES = 1L << 20;
     private static final long SMALLEST_USUAL_BUDGET_BYTES = 64L << 30;
+    /** With more, the journal would get larger QCOW2 clusters. */
+    private static final long FIRST_SPARSE_HISTORY_BYTES = 32L << 30;
     /** Half of what a journal can number. */
     private static final long LARGEST_BUDGET_BYTES = 8L << 40;
 
@@ -62,9 +64,12 @@ public record Retention(int hours, int days, int minutes, long budgetBytes) {
     /**
      * The size of a journal with this history. Half stays free, in which a failover to an early point keeps the later
      * ones.
+     *
+     * @param sparse unused room costs nothing, so it begins large: each enlargement restarts the receiver
      */
-    public static long journalBytes(HistoryStatus history) {
+    public static long journalBytes(HistoryStatus history, boolean sparse) {
         long used = Math.clamp(Math.max(history.getSizeBytes(), history.getPeakBytes()), 1, LARGEST_BUDGET_BYTES - 1);
-        return Replica.JOURNAL_BYTES + Math.max(Replica.JOURNAL_BYTES, 4 * Long.highestOneBit(used));
+        return Replica.JOURNAL_BYTES
+                + Math.max(sparse ? FIRST_SPARSE_HISTORY_BYTES : Replica.JOURNAL_BYTES, 4 * Long.highestOneBit(used));
     }
 }
