@@ -8,6 +8,7 @@ export const sitesEn = {
   edit: "Edit",
   close: "Close",
   saved: "{{name}} is stored.",
+  savedWithout: "{{name}} is stored. No longer replicated: {{names}}",
   taken: "This name is taken. Choose another one.",
   nameHint: "What this site calls the other one.",
   address: "Address of its console",
@@ -93,6 +94,7 @@ export const sitesEn = {
   age: "Age",
   backlog: "To send",
   hourly: "Kept points",
+  everySince: "Every point since {{time}}",
   since: "{{number}} since {{time}}",
   report: "Report",
   kind: {
@@ -136,6 +138,9 @@ export const sitesEn = {
     "The VMs start here only after the site lease has expired, which takes about 35 s. If a host there still renews it, the failover fails and starts nothing.",
   stillAnswers:
     "{{site}} still answers. The failover fails if one of the VMs runs there. A switch-over would lose no data.",
+  wouldLoseMore:
+    "The writes of at least {{span}} are lost, and more if replication was interrupted at that time. A test failover shows the exact point.",
+  lastUpTo: "The last one up to {{time}}",
   wouldLose: "The writes after this point are lost: up to {{span}}.",
   madeSure: "I have made sure that the VMs at the primary site are off, and stay off.",
   retry: "Repeat failover",
@@ -220,6 +225,7 @@ export const sitesZh: typeof sitesEn = {
   edit: "编辑",
   close: "关闭",
   saved: "{{name}} 已保存。",
+  savedWithout: "{{name}} 已保存。以下虚拟机不再复制：{{names}}",
   taken: "此名称已被使用，请换一个。",
   nameHint: "本站点对另一站点的称呼。",
   address: "对端控制台的地址",
@@ -302,6 +308,7 @@ export const sitesZh: typeof sitesEn = {
   age: "落后",
   backlog: "待发送",
   hourly: "保留的恢复点",
+  everySince: "{{time}} 以来的每个恢复点",
   since: "{{number}} 个，最早 {{time}}",
   report: "报告",
   kind: {
@@ -340,6 +347,8 @@ export const sitesZh: typeof sitesEn = {
   withProofMeans:
     "站点租约过期后（约 35 秒），虚拟机才会在本站点启动。如果那里仍有主机在续约，故障切换会失败，且不启动任何虚拟机。",
   stillAnswers: "{{site}} 仍有应答。只要那里还有虚拟机在运行，故障切换就会失败。改用计划切换不会丢失数据。",
+  wouldLoseMore: "至少丢失 {{span}} 的写入；如果当时复制曾中断，丢失会更多。容灾演练可以显示确切的恢复点。",
+  lastUpTo: "不晚于 {{time}} 的最后一个",
   wouldLose: "此恢复点之后的写入将丢失：最多 {{span}}。",
   madeSure: "我已确认主站点的虚拟机已关机，并且不会再启动。",
   retry: "重试故障切换",

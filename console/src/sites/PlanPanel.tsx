@@ -110,8 +110,14 @@ function Vms({ plan }: { plan: Plan }) {
           title: t("sites.hourly"),
           className: "wrap",
           hidden: !isStandby(plan),
-          render: (_, { points }) =>
-            points[0] ? t("sites.since", { number: points.length, time: cells.time(points[0]) }) : t("table.none"),
+          render: (_, { points, allSince }) => (
+            <>
+              {points[0] ? t("sites.since", { number: points.length, time: cells.time(points[0]) }) : t("table.none")}
+              {allSince ? (
+                <span className="cell-note">{t("sites.everySince", { time: cells.time(allSince) })}</span>
+              ) : null}
+            </>
+          ),
         },
       ]}
     />

@@ -42,7 +42,7 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
       addresses: pairs(addresses?.toLowerCase()),
     };
     unwrap("recovery plan", await client.PUT("/recovery-plans/{plan}", { params: { path: { plan: name } }, body }));
-    return t("sites.saved", { name });
+    return t(left?.length ? "sites.savedWithout" : "sites.saved", { name, names: left?.join(", ") });
   }
   return (
     <FormDialog<Typed>

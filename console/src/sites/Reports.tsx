@@ -29,7 +29,7 @@ export function Reports({ plans }: { plans: Plan[] }) {
     <Panel
       title={t("sites.reports")}
       extra={
-        <Flex gap={8}>
+        <Flex gap={8} className="no-print">
           <ReportButtons path="/recovery-reports?limit=99999" name="recovery-reports" />
         </Flex>
       }

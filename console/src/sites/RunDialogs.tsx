@@ -6,7 +6,7 @@ import { PointField } from "../common/PointField";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { pagesOf, useCells } from "./cells";
-import { allSinceOf, instantsOf, lossOf, pointOf } from "./points";
+import { allSinceOf, instantsOf, isBound, lossOf, pointOf } from "./points";
 import { type DialogOf, isStandby, type Plan, usePlans, useSites } from "./sites";
 
 interface Props {
@@ -82,7 +82,7 @@ function PointChoice({ plan, isReal }: { plan: Plan; isReal?: boolean }) {
   const cells = useCells();
   const before = Form.useWatch<string | undefined>("before");
   const { vms } = plan.replication;
-  const rows = vms.map((vm) => ({ name: vm.name, point: pointOf(vm, before), loss: lossOf(vm, pointOf(vm, before)) }));
+  const rows = vms.map((vm) => ({ ...vm, point: pointOf(vm, before), loss: lossOf(vm, pointOf(vm, before)) }));
   const lacking = rows.filter(({ point }) => !point).length;
   const losses = rows.flatMap(({ loss }) => loss ?? []);
   const hourly = instantsOf(vms).map((value) => ({ value, label: cells.time(value) }));
@@ -96,7 +96,11 @@ function PointChoice({ plan, isReal }: { plan: Plan; isReal?: boolean }) {
       {lacking ? <Alert type="error" showIcon title={t("sites.lacking", { number: lacking })} /> : null}
       {isReal && losses.length ? (
         <p>
-          <strong>{t("sites.wouldLose", { span: cells.span(Math.max(...losses)) })}</strong>
+          <strong>
+            {t(rows.some((row) => isBound(row, row.point)) ? "sites.wouldLoseMore" : "sites.wouldLose", {
+              span: cells.span(Math.max(...losses)),
+            })}
+          </strong>
         </p>
       ) : null}
       <Table
@@ -107,7 +111,7 @@ function PointChoice({ plan, isReal }: { plan: Plan; isReal?: boolean }) {
         dataSource={rows}
         columns={[
           { title: t("sites.vm"), className: "wrap", dataIndex: "name" },
-          { title: t("sites.point"), render: (_, { point }) => cells.time(point) },
+          { title: t("sites.point"), render: (_, row) => cells.point(row.point, isBound(row, row.point)) },
           { title: t("sites.age"), render: (_, { loss }) => cells.span(loss) },
         ]}
       />
@@ -155,6 +159,8 @@ function RetryChoice({ plan }: { plan: Plan }) {
     .flatMap(({ vms }) => vms);
   const rows = replicas.map(({ name, points, allSince }) => ({
     name,
+    points,
+    pointAt: null,
     point: before
       ? pointOf({ points, allSince, pointAt: points.at(-1) ?? null }, before)
       : (tried.find((vm) => vm.name === name)?.pointAt ?? null),
@@ -178,7 +184,7 @@ function RetryChoice({ plan }: { plan: Plan }) {
         dataSource={rows}
         columns={[
           { title: t("sites.vm"), className: "wrap", dataIndex: "name" },
-          { title: t("sites.point"), render: (_, { point }) => cells.time(point) },
+          { title: t("sites.point"), render: (_, row) => cells.point(row.point, !!before && isBound(row, row.point)) },
         ]}
       />
     </>
@@ -206,6 +212,8 @@ export const FailoverDialog = following(function Failover(props) {
   const [isSure, setSure] = useState(false);
   const hasProof = plan.replication.failoverProof === "witness";
   const answers = useSites().data?.some(({ name, state }) => name === site && state === "connected");
+  const formats = useFormats();
+  const stopped = plan.replication.warnings?.find(({ code }) => code === "site-starts-stopped");
   const proof = hasProof ? "sites.withProof" : "sites.noProof";
   return (
     <Order
@@ -219,6 +227,7 @@ export const FailoverDialog = following(function Failover(props) {
       <Alert type={hasProof ? "info" : "error"} showIcon title={t(proof, { site })} description={t(`${proof}Means`)} />
       {answers ? <Alert type="warning" showIcon title={t("sites.stillAnswers", { site })} /> : null}
       <PointChoice plan={plan} isReal />
+      {stopped ? <Alert type="warning" showIcon title={formats.text(stopped.text)} /> : null}
       {plan.stayOff?.length ? <p>{t("sites.staysOff", { names: plan.stayOff.join(", ") })}</p> : null}
       {hasProof ? null : (
         <p>

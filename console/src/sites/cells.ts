@@ -6,9 +6,12 @@ export function useCells() {
   const { t } = useWords();
   const formats = useFormats();
   const span = (millis: number | null) => (millis === null ? t("table.none") : formats.duration(millis));
+  const time = (instant: string | null) => (instant ? formats.dateTime(Date.parse(instant)) : t("table.none"));
   return {
     span,
-    time: (instant: string | null) => (instant ? formats.dateTime(Date.parse(instant)) : t("table.none")),
+    time,
+    point: (instant: string | null, isBound: boolean) =>
+      isBound ? t("sites.lastUpTo", { time: time(instant) }) : time(instant),
     /** A failover counts only until the primary site was last heard. */
     lost: (kind: string, millis: number | null) =>
       kind === "failover" && millis !== null ? `≥ ${span(millis)}` : millis === 0 ? t("sites.nothing") : span(millis),

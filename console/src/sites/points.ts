@@ -22,20 +22,24 @@ export function instantsOf(vms: readonly Vm[]): string[] {
 /** The point from which a VM would start. Without `before`, its newest. */
 export function pointOf({ points, pointAt, allSince }: Vm, before?: string): string | null {
   if (!before) return pointAt;
-  // Recent points lie seconds apart.
+  // Only the host knows the times of the recent points. See `isBound`.
   if (allSince && pointAt && Date.parse(allSince) <= Date.parse(before) && Date.parse(before) < Date.parse(pointAt))
     return before;
   return [...points, pointAt].findLast((point) => point && Date.parse(point) <= Date.parse(before)) ?? null;
 }
+
+/** This is no known point, but the time up to which the history gives its last one. */
+export const isBound = ({ points, pointAt }: Pick<Vm, "points" | "pointAt">, point: string | null) =>
+  !!point && ![...points, pointAt].includes(point);
 
 /** The span of writes that a start from this point loses at most. The browser's clock has no part in it. */
 export function lossOf({ pointAt, ageMillis }: Schemas["ReplicatedVm"], point: string | null): number | null {
   return point && pointAt && ageMillis !== null ? ageMillis + Date.parse(pointAt) - Date.parse(point) : null;
 }
 
-/** Since when each VM that keeps a history has all its points. */
+/** Since when one of the VMs has all its points. A VM that was added later must not hide that. */
 export const allSinceOf = (vms: readonly Vm[]) =>
   vms
     .flatMap(({ allSince }) => allSince ?? [])
     .sort()
-    .at(-1);
+    .at(0);

@@ -77,10 +77,14 @@ it("a typed time is sent, and half a time is not taken for the newest point", as
   const time = screen.getByLabelText(/A time since/, { selector: "input" });
   fireEvent.change(time, { target: { value: "" } });
   await screen.findByText("Enter the whole date and time.");
-  fireEvent.change(time, { target: { value: "2026-03-17T10:20:30" } });
+  const meant = new Date(at("10:20:30"));
+  const local = new Date(+meant - meant.getTimezoneOffset() * 60_000).toJSON().slice(0, 19);
+  fireEvent.change(time, { target: { value: local } });
+  await screen.findByText(/The last one up to/);
+  screen.getByText(/of at least 9 min/);
   await waitFor(() => expect(isReady()).toBe(true));
   await press("Failover");
-  await waitFor(() => expect(writes[0]?.[1]).toMatchObject({ before: new Date("2026-03-17T10:20:30").toJSON() }));
+  await waitFor(() => expect(writes[0]?.[1]).toMatchObject({ before: meant.toJSON() }));
 });
 
 it.each([

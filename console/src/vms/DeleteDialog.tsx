@@ -41,6 +41,7 @@ export function DeleteDialog(props: DialogProps<Vm>) {
     retry: false,
   });
   const rows = disks.data?.rows ?? [];
+  const plans = [...new Set(props.things.flatMap((vm) => vm.recoveryPlan || []))].join(", ");
   const hasOwn = rows.some((row) => row.volume);
   const withDisks = isTicked && disks.isSuccess;
   const uefi = disks.data?.uefi;
@@ -64,6 +65,7 @@ export function DeleteDialog(props: DialogProps<Vm>) {
     >
       <p>{words.t(keepsFirmware ? "vmDelete.meansKept" : "vmDelete.means")}</p>
       {props.things.length > 1 ? <p className="muted">{props.things.map((vm) => vm.displayName).join(", ")}</p> : null}
+      {plans ? <p>{words.t("vmDelete.replicated", { plans })}</p> : null}
       {disks.error ? (
         <Alert type="warning" showIcon title={words.t("vmDelete.unknown", { why: disks.error.message })} />
       ) : null}

@@ -90,14 +90,25 @@ class PlanCheckTest {
 
     @Test
     void aSilentPeerAndAFormerFaultBlockNoChange() {
-        String vm = a.stoppedVm();
+        String vm = sites.runningVm(a);
         String wrong = ", 'datastore': 'nowhere'";
         sites.cutLink(true);
-        assertThat(warnings(set(wrong, vm, a.stoppedVm()))).containsExactly("site-unchecked");
+        assertThat(warnings(set(wrong, vm, sites.runningVm(a)))).containsExactly("site-unchecked");
         sites.cutLink(false);
 
         assertThat(warnings(set(wrong, vm))).containsExactly("site-target-datastore");
         assertThat(warnings(set("", vm))).isEmpty();
+    }
+
+    @Test
+    void bothSitesWarnOfAStoppedVmThatAFailoverWouldStart() {
+        String vm = a.stoppedVm();
+        assertThat(warnings(set("", vm))).containsExactly("site-starts-stopped");
+        sites.awaitRpo(vm);
+        sites.cutLink(true);
+        assertThat(standing(b, vm)).contains("would start them: " + vm);
+        sites.cutLink(false);
+        assertThat(warnings(set(", 'stayOff': ['" + vm + "']", vm))).isEmpty();
     }
 
     @Test

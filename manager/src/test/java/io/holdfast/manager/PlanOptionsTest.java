@@ -97,7 +97,7 @@ class PlanOptionsTest {
                         .code())
                 .isEqualTo("reject-snapshot-needs");
         String other =
-                "{'name': 'other', 'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [{'datastore': 'shared', 'sizeBytes': 2147483648, 'volume': '%s'}]}";
+                "{'name': 'other', 'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [{'datastore': 'shared', 'sizeBytes': 35433480192, 'volume': '%s'}]}";
         assertThat(b.send(
                                 "POST",
                                 "/vms",
@@ -126,13 +126,13 @@ class PlanOptionsTest {
         hosts.knowsRetention = true;
         b.until(
                 "room for a history",
-                () -> volume(b, vm + "-journal").path("sizeBytes").asLong() == 2L << 30);
-        hosts.historyBytes = 600 << 20;
+                () -> volume(b, vm + "-journal").path("sizeBytes").asLong() == 33L << 30);
+        hosts.historyBytes = 17L << 30;
         b.until(
                 "a receiver with more",
                 () -> hosts.works.stream()
                         .anyMatch(run -> run.getVm().getVmName().equals(vm)
-                                && run.getVm().getDisksList().getLast().getSizeBytes() == 3L << 30));
+                                && run.getVm().getDisksList().getLast().getSizeBytes() == 65L << 30));
     }
 
     @Test
@@ -254,5 +254,22 @@ class PlanOptionsTest {
         assertThat(a.send("PUT", "/recovery-plans/" + vm, both).body().toString())
                 .contains("remove-vm " + vm + " " + gone);
         assertThat(set(vm, "").status()).isEqualTo(200);
+    }
+
+    @Test
+    void aPlanShowsThePresentNameOfARenamedVm() {
+        String vm = a.stoppedVm();
+        set(vm, ", 'stayOff': ['" + vm + "']");
+        a.must("PATCH", "/vms/" + vm, "{'name': 'retired'}");
+
+        JsonNode shown = a.get("/recovery-plans")
+                .path("items")
+                .valueStream()
+                .filter(its -> its.path("name").asText().equals(vm))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(shown.at("/groups/0/vms/0").asText()).isEqualTo("retired");
+        assertThat(shown.at("/stayOff/0").asText()).isEqualTo("retired");
     }
 }

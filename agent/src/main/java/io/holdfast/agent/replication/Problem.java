@@ -1,6 +1,7 @@
 package io.holdfast.agent.replication;
 
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,9 +19,17 @@ final class Problem {
     }
 
     static String of(Exception failure) {
-        String all = Objects.requireNonNullElse(
-                failure.getMessage(), failure.getClass().getSimpleName());
+        String all = Objects.requireNonNullElse(failure.getMessage(), inWords(failure));
         return all.substring(0, Math.min(all.length(), MOST_LETTERS));
+    }
+
+    /** Such as "no route to host": the socket library gives some failures no message. */
+    private static String inWords(Exception failure) {
+        return failure.getClass()
+                .getSimpleName()
+                .replaceFirst("Exception$", "")
+                .replaceAll("(?<=[a-z])(?=[A-Z])", " ")
+                .toLowerCase(Locale.ROOT);
     }
 
     void is(Exception failure) {

@@ -7,6 +7,7 @@ import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.protocol.agent.SiteLink;
 import io.holdfast.protocol.replica.FromReplica;
 import java.io.IOException;
+import java.net.NoRouteToHostException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,5 +50,10 @@ class SiteLineTest {
             assertThat(bandwidth.waitMillis(1000, nanos)).isEqualTo(950);
             assertThat(bandwidth.waitMillis(1000, nanos)).isEqualTo(1950);
         }
+    }
+
+    @Test
+    void aFailureWithoutAMessageIsToldInWords() {
+        assertThat(Problem.of(new NoRouteToHostException())).isEqualTo("no route to host");
     }
 }

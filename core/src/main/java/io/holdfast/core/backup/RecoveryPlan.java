@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * How a second site starts the VMs of a lost site from their backups.
@@ -73,6 +74,39 @@ public record RecoveryPlan(
                         maxAgeHours,
                         Map.of())
                 .knowing(lineages);
+    }
+
+    /** This plan with the present names of those of its VMs that were renamed, unless two would then be equal. */
+    public RecoveryPlan renamed(Collection<Vm> members) {
+        Map<String, Vm> byLineage = new TreeMap<>();
+        members.forEach(vm -> byLineage.put(Lineage.of(vm), vm));
+        UnaryOperator<String> present = written ->
+                byLineage.get(lineages.getOrDefault(written, "")) instanceof Vm vm && !stillNames(written, vm)
+                        ? vm.name()
+                        : written;
+        Map<String, String> known = new TreeMap<>();
+        lineages.forEach((written, lineage) -> known.put(present.apply(written), lineage));
+        List<List<String>> now = groups.stream()
+                .map(group -> group.stream().map(present).toList())
+                .toList();
+        return known.size() < lineages.size()
+                ? this
+                : new RecoveryPlan(
+                        name,
+                        repository,
+                        now,
+                        datastore,
+                        networks,
+                        addresses,
+                        drillNetwork,
+                        waitSeconds,
+                        maxAgeHours,
+                        known);
+    }
+
+    /** An id may be that of the other site's VM. */
+    private static boolean stillNames(String written, Vm vm) {
+        return written.equalsIgnoreCase(vm.name()) || written.matches("[0-9a-f-]{36}");
     }
 
     /** All VMs, in the order of their start. */

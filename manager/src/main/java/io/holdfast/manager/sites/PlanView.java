@@ -1,7 +1,9 @@
 package io.holdfast.manager.sites;
 
 import io.holdfast.api.Api;
+import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.inventory.Home;
+import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.problem.Texts;
@@ -13,6 +15,7 @@ import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.agent.SenderStatus;
 import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.peersite.SiteWord;
+import io.holdfast.protocol.peersite.VmWord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,14 +31,20 @@ record PlanView(Sites sites, SiteLeases leases) {
         List<Long> ages = entries.stream()
                 .map(entry -> point(sites, plan, entry) instanceof Sights.Point point ? point.ageMillis() : -1L)
                 .toList();
-        return RecoveryPlanJson.write(plan.settings())
+        // Clients send this back when they change the plan, and another VM may have a former name by then.
+        RecoveryPlan shown = plan.settings().renamed(plan.members());
+        return RecoveryPlanJson.write(shown)
                 .site(plan.peer())
                 .rpoSeconds(plan.stored().rpoSeconds())
                 .witness(plan.stored().witness())
-                .stayOff(plan.stored().stayOff())
-                .excludedDisks(plan.stored().excludedIn(plan.settings()))
+                .stayOff(plan.stored().stayOff().stream()
+                        .map(plan.settings().vms()::indexOf)
+                        .filter(index -> index >= 0)
+                        .map(shown.vms()::get)
+                        .toList())
+                .excludedDisks(plan.stored().excludedIn(shown))
                 .paused(plan.paused())
-                .ipAddresses(plan.stored().ipChangesIn(plan.settings(), home.number()))
+                .ipAddresses(plan.stored().ipChangesIn(shown, home.number()))
                 .lastRun(null)
                 .replication(new Api.PlanReplication()
                         .role(home.here() ? "primary" : "standby")
@@ -121,9 +130,16 @@ record PlanView(Sites sites, SiteLeases leases) {
         if (plan.home().here() && !unused.isEmpty()) {
             warnings.add(CheckText.UNUSED_MAPPING.of(CheckText.some(unused)));
         }
-        List<String> excluded = plan.stored().excludedIn(plan.settings());
+        List<String> excluded = plan.stored().excludedIn(plan.settings().renamed(plan.members()));
         if (!excluded.isEmpty()) {
             warnings.add(CheckText.EXCLUDED.of(CheckText.some(excluded)));
+        }
+        List<String> stopped = plan.entries().stream()
+                .filter(entry -> plan.stored().starts(entry.lineage()) && isOff(plan, entry))
+                .map(Plan.Entry::name)
+                .toList();
+        if (!stopped.isEmpty() && sites.records().moving(plan.id()) == null) {
+            warnings.add(CheckText.STARTS_STOPPED.of(CheckText.some(stopped)));
         }
         // The primary must not choose a folder of the standby: that would decide who has rights there, and use its
         // quota.
@@ -142,6 +158,15 @@ record PlanView(Sites sites, SiteLeases leases) {
             warnings.add(CheckText.NO_FOLDER.of(CheckText.some(withoutFolder)));
         }
         return warnings;
+    }
+
+    /** At the primary site. The standby goes by what it has last heard. */
+    private boolean isOff(Plan plan, Plan.Entry entry) {
+        if (plan.home().here()) {
+            return entry.vm() instanceof Vm vm && !vm.onStandby() && vm.requested() != RequestedState.STARTED;
+        }
+        VmWord told = sites.sights().word(plan, entry.lineage());
+        return !told.getDefinition().isEmpty() && !told.getRuns();
     }
 
     private static @Nullable Words ofPeer(Sights sights, Plan plan) {
@@ -198,7 +223,11 @@ record PlanView(Sites sites, SiteLeases leases) {
                 .state(run.over() ? Texts.code(run.end().stage()) : "running")
                 .startedAt(Texts.instant(run.orderedMillis()))
                 .proof(code(run.proof()))
-                .lostMillis(highest(run.lines().stream().map(PlanView::lost).toList()))
+                .lostMillis(highest(run.lines().stream()
+                        // A VM that stays down must not hide the loss of those that have started.
+                        .filter(line -> line.point() != null || run.kind() != PlanRun.Kind.FAILOVER)
+                        .map(PlanView::lost)
+                        .toList()))
                 .rtoMillis(
                         run.failure() != null
                                 ? null

@@ -29,6 +29,9 @@ public enum CheckText {
             "以下映射与计划中的任何网卡都不匹配：{0}。请更正或删除。"),
     EXCLUDED(
             "The data of these disks is not replicated, not even by a switch-over: {0}.", "以下磁盘的数据不会被复制，计划切换时也不会：{0}。"),
+    STARTS_STOPPED(
+            "These VMs are off at the primary site, but a failover would start them: {0}. If they must stay off, say so in the plan (--stay-off).",
+            "以下虚拟机在主站点处于关机状态，但故障切换会启动它们：{0}。如果它们必须保持关机，请在计划中注明（--stay-off）。"),
     NO_FOLDER(
             "Folders are not replicated, so no folder role reaches these VMs after a failover: {0}. Put each replica into a folder at the standby site: holdfast vm set VM --folder PATH",
             "文件夹不会被复制，故障切换后文件夹上的角色将无法管理这些虚拟机：{0}。请在备站点将各容灾副本放入文件夹：holdfast vm set VM --folder PATH");
