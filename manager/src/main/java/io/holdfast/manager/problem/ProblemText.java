@@ -187,8 +187,11 @@ public enum ProblemText implements ProblemKind {
             422,
             "{0} is {1}, which is no address of a web server. Begin with https:// or http://.",
             "{0} 的值为 {1}，不是网址。请以 https:// 或 http:// 开头。"),
-    BACKUP_FAILED(502, "The work with repository {0} has failed: {1}", "对备份仓库 {0} 的操作失败：{1}"),
-    BACKUP_IN_USE(409, "{0} is still needed by {1}. Wait for that, or remove it.", "{1} 仍在使用 {0}。请等待其结束，或先将其删除。"),
+    BACKUP_FAILED(502, "Backup repository {0} could not be read or written: {1}", "对备份仓库 {0} 的操作失败：{1}"),
+    BACKUP_IN_USE(
+            409,
+            "{0} is still needed by {1}. Wait until that restore or job has ended, or remove that policy or plan.",
+            "{1} 仍在使用 {0}。请等待其结束，或先将其删除。"),
     BACKUP_DAMAGED(409, "The repository lacks data of backup {0}. Restore another backup.", "仓库中缺少备份 {0} 的数据。请改用其他备份。"),
     BACKUP_UNVERIFIED(
             409,

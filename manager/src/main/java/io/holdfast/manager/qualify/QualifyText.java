@@ -28,19 +28,19 @@ enum QualifyText {
             "It moves: the lease keeper changes it in the BMC's watchdog timer.", "存活信号在变化：租约守护进程在 BMC 的看门狗计时器中持续更新它。"),
     SIGN_FED("It moves: the BMC's timer is the host's watchdog, and it is fed.", "存活信号在变化：BMC 的计时器就是主机的看门狗，且正在被喂狗。"),
     SIGN_STANDS(
-            "It stands still while the host works, so failovers wait for the patience. See on the host: journalctl -u holdfast-keeper",
+            "The host's heartbeat (sign of life) in its BMC stands still while the host works, so the failover of a hung host takes longer. See on the host: journalctl -u holdfast-keeper",
             "主机正常工作时存活信号却停止不变，因此故障切换要等满容忍时间。请在该主机上查看：journalctl -u holdfast-keeper"),
     SIGN_NEEDS_IPMI(
-            "Only IPMI carries one, so failovers wait for the patience. Allow IPMI over LAN for the BMC's user, and set the BMC again. Beside Redfish, it needs the ports 443 and 623.",
+            "Only IPMI carries the host's heartbeat (sign of life) through its BMC, so the failover of a hung host takes longer. Allow IPMI over LAN for the BMC's user, and set the BMC again. Beside Redfish, it needs the ports 443 and 623.",
             "只有 IPMI 能传递存活信号，因此故障切换要等满容忍时间。请为 BMC 用户启用 IPMI over LAN，然后重新设置 BMC。与 Redfish 并用时，端口须为 443 和 623。"),
     SIGN_UNTOLD(
-            "The BMC does not tell its watchdog timer, so failovers wait for the patience.",
+            "The BMC does not tell its watchdog timer, so the failover of a hung host takes longer.",
             "BMC 未报告其看门狗计时器，因此故障切换要等满容忍时间。"),
     SIGN_TIMER_TAKEN(
-            "The BMC's watchdog timer is in use, and shows no feeds of the lease keeper. So failovers wait for the patience.",
+            "The BMC's watchdog timer is in use, and shows no feeds of the lease keeper. So the failover of a hung host takes longer.",
             "BMC 的看门狗计时器已被占用，且看不到租约守护进程的喂狗。因此故障切换要等满容忍时间。"),
     SIGN_NOT_LEFT(
-            "The lease keeper leaves none, so failovers wait for the patience. The host needs /dev/ipmi0. See on it: journalctl -u holdfast-keeper",
+            "The lease keeper leaves no heartbeat (sign of life) in the BMC, so the failover of a hung host takes longer. The host needs /dev/ipmi0. See on it: journalctl -u holdfast-keeper",
             "租约守护进程没有留下存活信号，因此故障切换要等满容忍时间。主机需要 /dev/ipmi0。请在该主机上查看：journalctl -u holdfast-keeper"),
     SPEED("{0} MiB/s to {1} at {2}; streams: {3}.", "到 {1}（{2}）为 {0} MiB/s，共 {3} 条连接。"),
     NO_PEER("No other host with a present agent reports.", "没有其他运行当前版本代理的主机在线。"),
@@ -57,7 +57,7 @@ enum QualifyText {
     NOT_ASKED("It was not asked for.", "未要求此项。"),
     RESET("It came {0} ms after the last food. The watchdog reports {1} ms.", "最后一次喂狗后 {0} 毫秒重置。看门狗报告的时间为 {1} 毫秒。"),
     RESET_LATE(
-            "It came {0} ms after the last food, but the watchdog reports {1} ms. Failovers count with the longer time now. See \"holdfast check\".",
+            "The reset came {0} ms after the watchdog was last fed, but the watchdog reports {1} ms. Failovers count with the longer time now. See \"holdfast check\".",
             "最后一次喂狗后 {0} 毫秒才重置，而看门狗报告的时间为 {1} 毫秒。故障切换今后按较长的时间计算。请查看 \"holdfast check\"。"),
     NEVER_RESET(
             "The watchdog did not reset the host during the test, so HA cannot rely on this host to fence itself. Enable the watchdog in the firmware, or choose another one.",
@@ -90,19 +90,19 @@ enum QualifyText {
             "故障切换正在进行，或高可用已暂停（例如恢复管理节点之后），此时无法测试主机。请等待故障切换结束，或恢复高可用。"),
     NO_WATCHDOG("Host {0} has no armed watchdog. Leave that step out.", "主机 {0} 没有已启用的看门狗。请略过该步骤。"),
     LEADS_HERE(
-            "The leading manager runs on host {0}, so it is not reset. Leave the resets out, or type first: holdfast ha switch-over",
+            "The leading manager runs on host {0}, so it is not reset to test its fencing. Leave the reset tests out, or type first: holdfast ha switch-over",
             "主管理节点运行在主机 {0} 上，因此不能重置。请略过重置，或先执行：holdfast ha switch-over"),
     ONLY_MANAGER(
-            "The only manager runs on host {0}, so it is not reset. Leave the resets out.",
+            "The only manager runs on host {0}, so it is not reset to test its fencing. Leave the reset tests out.",
             "唯一的管理节点运行在主机 {0} 上，因此不能重置。请略过重置。"),
     PAIR_NOT_WHOLE(
             "The management nodes or their arbiter are not complete, so no host is reset. See \"holdfast ha status\".",
             "管理节点或其仲裁者不完整，因此不能重置任何主机。请查看 \"holdfast ha status\"。"),
     ARBITER_HERE(
-            "The arbiter runs on host {0}, so it is not reset. Move the arbiter, or leave the resets out.",
+            "The arbiter runs on host {0}, so it is not reset to test its fencing. Move the arbiter, or leave the reset tests out.",
             "仲裁者运行在主机 {0} 上，因此不能重置。请迁移仲裁者，或略过重置。"),
     SERVES_STORAGE(
-            "Host {0} serves datastore {1}, so it is not reset. Leave the resets out.",
+            "Host {0} serves datastore {1}, so it is not reset to test its fencing. Leave the reset tests out.",
             "主机 {0} 为数据存储 {1} 提供服务，因此不能重置。请略过重置。"),
     FOREIGN_BMC(
             "The power-off test is refused, because no BMC has shown by its GUID that it belongs to host {0}. Check the BMC's address, or skip that test.",

@@ -12,7 +12,9 @@ enum VerifyText {
     MENDED("The replica of {0} differed, and is mended: {1}", "{0} 的容灾副本曾与源不一致，现已修复：{1}"),
     FAILED("{0} is not verified: {1}", "{0} 未完成校验：{1}"),
     STUCK("It has made no progress for {0} minutes.", "已有 {0} 分钟没有进展。"),
-    LEFT("The plan has moved or ended, or a VM has left it.", "计划已切换或已移除，或有虚拟机被移出计划。"),
+    LEFT(
+            "The verification has stopped: the plan has moved to the other site or was removed, or a VM has left it. Verify again at the primary site.",
+            "计划已切换或已移除，或有虚拟机被移出计划。请在主站点重新校验。"),
     MORE("{0} more", "另有 {0} 项");
 
     private final String english;
