@@ -2451,6 +2451,25 @@ paths:
             application/json:
               schema: {type: object, required: [hostName, addresses], properties: {hostName: {type: string}, addresses: {type: array, items: {type: string}}, system: {type: string}}}
         default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/operations:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: listVmOperations
+      x-role: viewer
+      x-scope: group
+      summary: Which operations a VM's traits, state, storage and running work allow now
+      description: An allowed operation can still be refused for its arguments, the caller's rights, or a lack of room.
+      responses:
+        '200':
+          description: Each operation
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/VmOperation'}}
+        default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/start-targets:
     parameters: [{$ref: '#/components/parameters/Vm'}]
     get:
@@ -6549,6 +6568,18 @@ components:
         arguments: {type: array, items: {type: string}}
         text: {$ref: '#/components/schemas/Translations'}
     ReadinessState: {type: string, enum: [ok, unknown, warning, problem], description: '`unknown`: nobody has measured it, or not lately. `warning`: VMs are protected, but less well than they could be. `problem`: some VM is not protected, or would not be after the next fault.'}
+    VmOperation:
+      type: object
+      required: [operation, title, verdict]
+      properties:
+        operation: {type: string, description: 'Such as `live-migration`; later releases may add more'}
+        title: {$ref: '#/components/schemas/Translations'}
+        verdict:
+          type: string
+          enum: [allowed, waits, depends, ends-work, refused]
+          description: '`depends`: on the disk or snapshot that is named. `ends-work`: accepted, and the work that the condition names fails'
+        condition: {$ref: '#/components/schemas/Text'}
+        refusal: {$ref: '#/components/schemas/Text'}
     MoveTargets:
       type: object
       required: [items, total]

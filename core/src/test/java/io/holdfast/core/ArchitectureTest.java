@@ -88,7 +88,15 @@ class ArchitectureTest {
     @Test
     void rulesCallOnlyDownwards() {
         List<String> rooms = List.of(
-                "readiness", "request", "report", "detection", "isolation", "movement", "recovery", "placement");
+                "readiness",
+                "request",
+                "operations",
+                "report",
+                "detection",
+                "isolation",
+                "movement",
+                "recovery",
+                "placement");
         for (int room = 1; room < rooms.size(); room++) {
             String[] above = rooms.subList(0, room).stream()
                     .map(name -> "io.holdfast.core.decision." + name)

@@ -156,6 +156,8 @@ class SharedDisksTest {
     @Test
     void memberJoinsNoReplicatedPlan() {
         add(1, SHARED);
+        assertThat(ask(new Request.Site(new SiteRequest.OpenHome("plan", "shop", 1, true))))
+                .isNull();
         assertThat(ask(new Request.Site(new SiteRequest.Join("plan", World.vm(1)))))
                 .isEqualTo(Refusal.REJECT_SHARED_COPY);
     }

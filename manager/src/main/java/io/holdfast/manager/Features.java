@@ -1,5 +1,6 @@
 package io.holdfast.manager;
 
+import io.holdfast.core.decision.operations.VmCondition;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.People;
@@ -150,6 +151,8 @@ record Features(
         ApplianceRoutes.add(frame);
         OvaExport.add(frame);
         DiskExportRoutes exports = DiskExportRoutes.add(frame);
+        frame.directory().operations().follow(VmCondition.IN_BACKUP, backups.queue()::beingBackedUp);
+        frame.directory().operations().follow(VmCondition.IN_DISK_EXPORT, exports::beingRead);
         PerformanceFeature.add(frame, performance);
         ThresholdWatch.add(frame);
         RulesFeature.add(frame);

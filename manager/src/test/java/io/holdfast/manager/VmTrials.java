@@ -99,6 +99,7 @@ final class VmTrials {
         trials.type("vm unplug web disk1", "disk1").untilTaken();
         trials.then(typist ->
                 typist.values.put("other", typist.cluster.hostOf("web").equals("host1") ? "host2" : "host1"));
+        trials.type("vm operations web", "OVA");
         trials.type("vm targets web", "$other");
         trials.type("vm targets web --cold", "$other");
         trials.type("vm move web $other", "$other");

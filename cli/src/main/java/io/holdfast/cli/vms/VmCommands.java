@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             VmAdapter.class,
             VmEncryption.class,
+            VmOperationList.class,
             VmSuspension.Suspend.class,
             VmSuspension.Resume.class,
             VmSuspension.Discard.class

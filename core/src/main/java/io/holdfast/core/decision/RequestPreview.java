@@ -6,10 +6,15 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.decision.operations.Judgement;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmCondition;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.request.Requests;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a request would be refused, found out before anything is done in the world for it. */
@@ -19,6 +24,11 @@ public final class RequestPreview {
     /** Why it would be refused now, or null. Changes nothing, and promises nothing for later. */
     public static @Nullable Rejected refusal(State state, Request request) {
         return Requests.handle(draft(state), "", request);
+    }
+
+    /** See {@link OperationTable#judge}. */
+    public static Judgement judge(State state, VmOperation operation, Vm vm, Set<VmCondition> told) {
+        return OperationTable.judge(draft(state), operation, vm, told);
     }
 
     /** Why its guest, if it were ended now, could not start as this VM; null: it could, or it does not run. */

@@ -4,6 +4,7 @@
  *
  * <ol>
  *   <li>{@code request}: what operators may write
+ *   <li>{@code operations}: which operation may run on a VM now
  *   <li>{@code report}: what hosts say, and what follows from it
  *   <li>{@code detection}: when a host is suspect, and when it counts as dead
  *   <li>{@code isolation}: what proves that a run has ended, and when force may help

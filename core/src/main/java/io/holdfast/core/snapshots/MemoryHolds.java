@@ -6,11 +6,8 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepView;
 import io.holdfast.core.StoredState;
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
-import io.holdfast.core.inventory.RequestedState;
-import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Refusal;
@@ -72,26 +69,6 @@ public final class MemoryHolds {
 
     private static boolean saving(Snapshot snapshot) {
         return snapshot.memory() != null && snapshot.stage() == Snapshot.Stage.CREATING && snapshot.busy();
-    }
-
-    /** Why the memory of this VM can't be saved now; null: it can, as far as the records tell. */
-    public static @Nullable Rejected unfit(StepView turn, Vm vm) {
-        if (turn.live(vm.id()) == null || vm.requested() != RequestedState.STARTED) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_OFF, vm.name());
-        }
-        if (vm.shutdown() instanceof Shutdown order && order.restart() == Shutdown.Restart.ASKED) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_RESTART, vm.name());
-        }
-        if (saving(turn.stored(), vm.id())) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_SAVING, vm.name());
-        }
-        for (DatastoreId id : vm.writableDatastores()) {
-            if (!(turn.datastores().get(id) instanceof Datastore datastore
-                    && datastore.location() instanceof Datastore.Location.SharedPath)) {
-                return reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_MEMORY_DATASTORE, vm.name(), turn.name(id));
-            }
-        }
-        return null;
     }
 
     /** Where its memory goes: into the first disk that its guest writes to. */

@@ -52,6 +52,13 @@ public enum Phrase implements Wording {
     ENCRYPTION_MEMORY(
             "the memory of an encrypted virtual machine can't be saved. Take a snapshot without memory, or shut it down",
             "无法保存加密虚拟机的内存。请创建不含内存的快照，或将其关机"),
+    VM_IS_OFF("does not run. Start it first", "未运行。请先启动"),
+    VM_IS_OFF_DOWNLOAD("is off. Start it first, or download its volumes", "已关机。请先启动，或下载它的卷"),
+    VM_MUST_BE_OFF("runs. Shut it down first", "正在运行。请先关机"),
+    VM_RUNS_EXPORT_CLONE("runs. Shut it down first, or export a clone", "正在运行。请先关机，或导出它的克隆"),
+    VM_IS_IN_BACKUP("is being backed up. Wait for that task, or cancel it", "正在备份。请等待该任务完成，或将其取消"),
+    VM_IS_IN_DISK_EXPORT(
+            "has an open disk export. Wait for the backup product, or cancel that task", "有未关闭的磁盘导出。请等待备份软件完成，或取消该任务"),
     ENCRYPTION_DISC(
             "a CD-ROM drive can't read an encrypted volume. Upload the ISO without encryption",
             "光驱无法读取加密卷。请上传不加密的 ISO"),

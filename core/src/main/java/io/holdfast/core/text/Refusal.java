@@ -281,8 +281,8 @@ public enum Refusal implements Text {
             "SCSI reservations need a whole LUN of an iSCSI datastore. Use one, or the sharing multi-writer.",
             "SCSI 预留需要 iSCSI 数据存储上的整个 LUN。请使用这样的 LUN，或改用 multi-writer 共享方式。"),
     REJECT_SHARING_UNFIT(
-            "{0} cannot be shared: it is read-only, an image, or not a disk of its own yet. Leave out the sharing.",
-            "{0} 无法共享：它是只读磁盘、镜像，或尚未成为独立的磁盘。请去掉共享设置。"),
+            "{0} cannot be shared: it is read-only, an image, or still being restored or migrated. Leave out the sharing, or share a new disk.",
+            "{0} 无法共享：它是只读磁盘、镜像，或仍在恢复或迁移。请去掉共享设置，或共享一块新磁盘。"),
     REJECT_SHARING_APART(
             "Anti-affinity rule {0} keeps the virtual machines of this shared disk on separate hosts, and could not be met with one more. Give that VM a host of its own, or make the rule soft.",
             "规则 {0} 要求使用该共享磁盘的虚拟机分开运行，再加一台将无法满足。请为它提供单独的主机，或将规则改为非强制。"),
@@ -384,8 +384,7 @@ public enum Refusal implements Text {
     REJECT_HOST_FOR_RULES(
             "Without host {0} the strict rules {1} cannot all hold. Change or remove one of them, or make one of them soft.",
             "移除主机 {0} 后，严格规则 {1} 无法同时成立。请更改或删除其中之一，或将其改为宽松规则。"),
-    REJECT_RESTART_OFF(
-            "{0} is off, is being stopped, or is not managed. Start it instead.", "{0} 已关机、正在停止或未被管理。请改为启动。"),
+    REJECT_RESTART_OFF("{0} is off, is being stopped, or is not managed. Start it instead.", "{0} 已关机、正在停止或未被管理。请启动它。"),
     REJECT_RESTART("{0} can't be restarted now: {1}. Try again afterwards.", "{0} 现在无法重启：{1}。请稍后重试。"),
     REJECT_RESTART_CHANGES(
             "No host could start {0} with its saved changes: {1}. Make room, or take the changes back.",
@@ -554,6 +553,7 @@ public enum Refusal implements Text {
     REJECT_ENCRYPTION("Encryption of {0}: {1}.", "{0} 的加密：{1}。"),
     REJECT_PASSTHROUGH("Devices of {0}: {1}.", "{0} 的设备：{1}。"),
     REJECT_ARCHITECTURE("Architecture of {0}: {1}.", "{0} 的架构：{1}。"),
+    REJECT_VM_STATE("Virtual machine {0} {1}.", "虚拟机 {0} {1}。"),
     REJECT_PLAN("Recovery plan {0}: {1}.", "恢复计划 {0}：{1}。"),
     REJECT_REPLICA(
             "{0} is a replica, so this operation is not allowed on it. Use the VM at the primary site, switch or fail its recovery plan over to this site, or recover it alone with holdfast replica recover. To delete the replica, take it out of the plan first.",
@@ -573,8 +573,8 @@ public enum Refusal implements Text {
             "The service's health probe can't tell apart virtual machines that share an address, so it can't reset the one that fails. Give each its own address, or turn the automatic reset off.",
             "共用同一地址的虚拟机无法区分，因此不能重置。请为每台指定各自的地址，或不使用重置。"),
     REJECT_PROBE_COMMAND(
-            "Only a probe of the kind \"command\" has a command. Give it a program with at most 2000 characters, and no port. It runs through the host.",
-            "只有“command”类型的探测才有命令。请填写不超过 2000 个字符的程序，不要填写端口；命令通过主机执行。"),
+            "Only a probe of the kind \"command\" has a command. Give it a program with at most 2000 characters, and no port. The guest agent runs it inside the guest.",
+            "只有“command”类型的探测才有命令。请填写不超过 2000 个字符的程序，不要填写端口；命令由客户机代理在客户机内执行。"),
     REJECT_PROBE_PATH(
             "\"{0}\" is no path for this probe. Only HTTP and HTTPS have one. Begin it with a slash, and write blanks as %20.",
             "“{0}”不是此探测的有效路径。只有 HTTP 和 HTTPS 才有路径；请以斜杠开头，空格写作 %20。"),

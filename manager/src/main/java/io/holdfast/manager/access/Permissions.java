@@ -276,6 +276,7 @@ public final class Permissions {
             fencer            POST   /vms/{vm}/actions/fence                         group    one
             fencer            POST   /vms/{vm}/actions/release                       group    one
             operator          POST   /vms/{vm}/actions/accept                        group    two
+            viewer            GET    /vms/{vm}/operations                            group
             viewer            GET    /vms/{vm}/start-targets                         cluster
             viewer            GET    /vms/{vm}/move-targets                          cluster
             viewer            GET    /vms/{vm}/customization                         group

@@ -1,18 +1,18 @@
 package io.holdfast.manager.appliances;
 
 import io.holdfast.core.State;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
-import io.holdfast.manager.backups.BackupTasks;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Page;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.problem.ProblemException;
-import io.holdfast.manager.view.Sharing;
 import io.holdfast.manager.vms.NewVm;
 import io.holdfast.manager.volumes.HostStream;
 import io.holdfast.protocol.agent.Command;
@@ -50,10 +50,11 @@ public final class OvaExport {
     private OvaExport(Frame frame, Context context) throws NoSuchAlgorithmException {
         this.frame = frame;
         this.context = context;
-        var found = frame.directory().guest(context.pathParam("vm"));
+        var found = frame.directory().vm(context.pathParam("vm"));
         loop = found.loop();
         vm = found.thing();
-        Sharing.refuseCopyOf(vm);
+
+        lastRun = restingRun();
         disks = vm.guestDisks().stream()
                 .filter(disk -> !disk.id().equals(NewVm.SEED))
                 .toList();
@@ -65,7 +66,7 @@ public final class OvaExport {
                     vm.name() + " 已加密，而 OVA 不加密。如仍要导出，请加上 --decrypt。");
         }
         disks.forEach(disk -> frame.keys().require(disk.keyId()));
-        lastRun = restingRun();
+
         digest = MessageDigest.getInstance("SHA-256");
     }
 
@@ -79,17 +80,13 @@ public final class OvaExport {
         State state = loop.state();
         Vm now = state.vms().get(vm.id());
         Placement placement = state.placements().get(vm.id());
-        if (!state.leading()
-                || now == null
-                || !now.disks().equals(vm.disks())
-                || (placement != null && placement.live())
-                || BackupTasks.unfinished(state, now)) {
+        if (!state.leading() || now == null || !now.disks().equals(vm.disks())) {
             throw ProblemException.refused(
                     "export-not-off",
-                    vm.name()
-                            + " runs, or its disks are being worked on. Export it when it is off and that work is finished. If it must run on, export a clone.",
-                    vm.name() + " 正在运行，或其磁盘正在处理中。请在关机且处理完成后导出。如果它必须继续运行，请导出它的克隆。");
+                    "The disks of " + vm.name() + " or the leading manager have changed. Export it again.",
+                    vm.name() + " 的磁盘或主管理节点已变更。请重新导出。");
         }
+        VmOperations.require(state, VmOperation.OVA_EXPORT, now);
         return placement == null ? 0 : placement.highestRun();
     }
 

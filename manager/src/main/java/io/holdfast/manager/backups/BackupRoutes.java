@@ -7,6 +7,7 @@ import io.holdfast.core.backup.BackupHistory;
 import io.holdfast.core.backup.JobKind;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.backup.Repository;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Nic;
@@ -21,6 +22,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
@@ -33,7 +35,6 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.References;
-import io.holdfast.manager.view.Sharing;
 import io.holdfast.manager.vms.NewVm;
 import io.holdfast.manager.volumes.CopyRoom;
 import io.holdfast.manager.volumes.VolumeTask;
@@ -130,8 +131,8 @@ public record BackupRoutes(
     }
 
     private void create(Context context) {
-        var found = directory.guest(context.pathParam("vm"));
-        Sharing.refuseCopyOf(found.thing());
+        var found = directory.vm(context.pathParam("vm"));
+        VmOperations.require(found.loop().state(), VmOperation.BACKUP, found.thing());
         Fields fields = Fields.of(context.body());
         Repository repository = tasks.records().repository(fields.text("repository"));
         boolean full = fields.flag("full", false);

@@ -1,24 +1,24 @@
 package io.holdfast.manager.backups;
 
-import io.holdfast.core.Alarm;
-import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.BackupHistory;
 import io.holdfast.core.backup.BackupPolicy;
 import io.holdfast.core.backup.BackupStatus;
 import io.holdfast.core.backup.Pruning;
 import io.holdfast.core.backup.Repository;
-import io.holdfast.core.decision.placement.Unverified;
-import io.holdfast.core.decision.request.SharedDiskGuard;
+import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.decision.operations.Judgement;
+import io.holdfast.core.decision.operations.VmCondition;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
-import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
@@ -70,15 +70,11 @@ public record BackupTasks(
         StoredBackup.Builder backup = client.newBackup(job);
         State state = afterDiskWork(job, loop, id);
         Vm vm = state.vms().get(id);
-        Alarm unverified = Unverified.mark(state.stored(), id);
-        if (unverified != null) {
-            throw new BackupFailure(Words.of(unverified));
-        }
-        if (SharedDiskGuard.copy(vm) instanceof Rejected shared) {
-            throw new BackupFailure(Words.of(ProblemException.of(shared)));
-        }
-        if (vm == null || unfinished(state, vm)) {
+        if (vm == null) {
             throw BackupText.VM_UNFINISHED.failure();
+        }
+        if (VmOperations.problem(VmOperation.BACKUP, judge(state, vm)) instanceof ProblemException refused) {
+            throw new BackupFailure(Words.of(refused));
         }
         Placement placement = state.placements().get(vm.id());
         Placement live = placement != null && placement.live() ? placement : null;
@@ -115,12 +111,11 @@ public record BackupTasks(
         return made;
     }
 
-    /** A run that works on the snapshots of a VM that is off has no guest to back up. It is over in seconds. */
+    /** Waits for what is over soon: work on the snapshots of a VM that is off, and a live migration. */
     private State afterDiskWork(BackupJob job, ClusterLoop loop, VmId vm) throws IOException, InterruptedException {
         for (int look = 0; look < DISK_WORK_LOOKS; look++) {
             State state = loop.state();
-            if (state.snapshots().values().stream()
-                    .noneMatch(snapshot -> snapshot.vm().equals(vm) && snapshot.inRun())) {
+            if (!(state.vms().get(vm) instanceof Vm now) || judge(state, now).outcome() != Judgement.Outcome.WAITS) {
                 return state;
             }
             job.check();
@@ -151,17 +146,17 @@ public record BackupTasks(
                 .toList());
     }
 
-    /** Its disks are not whole, or not known to be. */
-    public static boolean unfinished(State state, Vm vm) {
-        return vm.onStandby()
-                || Unverified.mark(state.stored(), vm.id()) != null
-                || state.snapshots().values().stream()
-                        .anyMatch(snapshot ->
-                                snapshot.vm().equals(vm.id()) && snapshot.stage() == Snapshot.Stage.REVERTING)
-                || state.volumes().values().stream()
-                        .anyMatch(volume -> volume.stage() != Volume.Stage.READY
-                                && vm.disks().stream()
-                                        .anyMatch(disk -> disk.volume().equals(volume.file())));
+    private static Judgement judge(State state, Vm vm) {
+        return RequestPreview.judge(state, VmOperation.BACKUP, vm, Set.of());
+    }
+
+    /**
+     * A policy leaves it for later. A shared disk does not pass, so that backup is begun, and its failure tells why.
+     */
+    static boolean unfinished(State state, Vm vm) {
+        Judgement judgement = judge(state, vm);
+        return judgement.outcome() == Judgement.Outcome.WAITS
+                || (judgement.refusal() != null && judgement.condition() != VmCondition.SHARED_DISK);
     }
 
     /** Every run is stored before it begins. So no new run after the last read proves that nobody else has written. */

@@ -33,7 +33,9 @@ enum BackupText {
             "{0} 的导出失败：{1}。请丢弃已读取的数据，并重新导出。"),
     VM_UNFINISHED("the VM is gone, or its disks are being made or reverted", "虚拟机已被删除，或其磁盘正在创建或还原"),
     NO_HOST_FOR_VM("no connected host has the VM's datastores", "没有已连接的主机能访问该虚拟机的数据存储"),
-    SNAPSHOT_WORK("a snapshot of the VM is being taken, deleted or reverted to", "该虚拟机的快照正在创建、删除或还原"),
+    SNAPSHOT_WORK(
+            "the VM is being migrated, or a snapshot of it is being taken, deleted or reverted to",
+            "该虚拟机正在迁移，或其快照正在创建、删除或还原"),
     LEADER_CHANGED("the leadership has changed during the backup", "备份期间主节点发生了切换"),
     VM_CHANGED("the VM was started, migrated or changed during the backup", "备份期间虚拟机被启动、迁移或修改"),
     UNFROZEN(
@@ -64,7 +66,9 @@ enum BackupText {
     SPOILT("Backups that can't be restored: {0}.", "无法恢复的备份：{0} 个。"),
     BOTH("{0} {1}", "{0}{1}"),
 
-    UNKNOWN_KERNEL("the backup names a kernel that no VM of the cluster has", "该备份指定的内核未被集群中任何虚拟机使用"),
+    UNKNOWN_KERNEL(
+            "the backup boots a kernel file of the host, and names a kernel that no VM of the cluster has; create a VM with the same boot settings first",
+            "该备份指定的内核未被集群中任何虚拟机使用；请先创建一台启动设置相同的虚拟机"),
     NO_RESERVE(
             "the cluster has no room beside its reserve of failover capacity; stop other VMs, or add a host",
             "除故障切换预留外，集群已没有空余资源；请停止其他虚拟机，或添加主机"),

@@ -3,6 +3,8 @@ package io.holdfast.manager.backups;
 import com.google.protobuf.ByteString;
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.operations.VmCondition;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -14,6 +16,7 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.pki.OneTimeTls;
@@ -27,7 +30,6 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.Fields;
-import io.holdfast.manager.view.Sharing;
 import io.holdfast.protocol.agent.ExportDisks;
 import io.holdfast.protocol.agent.ExportedDisks;
 import io.javalin.http.Context;
@@ -78,7 +80,7 @@ public final class DiskExportRoutes {
     }
 
     private void open(Context context) throws IOException, GeneralSecurityException, InterruptedException {
-        var found = frame.directory().guest(context.pathParam("vm"));
+        var found = frame.directory().vm(context.pathParam("vm"));
         Fields fields = Fields.of(context.body());
         String client = name(fields, "client", fields.text("client"));
         String since = fields.has("since") ? name(fields, "since", fields.text("since")) : "";
@@ -87,16 +89,16 @@ public final class DiskExportRoutes {
         Vm vm = found.thing();
         State state = found.loop().state();
         Placement placement = state.placements().get(vm.id());
-        Sharing.refuseCopyOf(vm);
+        // An open export is refused in begin, with its checkpoint.
+        Set<VmCondition> work = frame.directory().operations().workOn(vm);
+        VmOperations.require(
+                state, VmOperation.DISK_EXPORT, vm, work.contains(VmCondition.IN_DISK_EXPORT) ? Set.of() : work);
         if (vm.encrypted() && !decrypt) {
             throw refusal("encrypted", BackupText.EXPORT_ENCRYPTED.of(vm.name()));
         }
         List<Disk> disks =
                 vm.guestDisks().stream().filter(disk -> !disk.readOnly()).toList();
-        if (placement == null
-                || !placement.only(placement.run())
-                || disks.isEmpty()
-                || BackupTasks.unfinished(state, vm)) {
+        if (placement == null || disks.isEmpty()) {
             throw refusal("not-running", BackupText.EXPORT_NOT_RUNNING.of(vm.name()));
         }
         Host host = Objects.requireNonNull(state.hosts().get(placement.host()));

@@ -45,10 +45,15 @@ public final class Directory {
     private static final int MOST_NAMED = 10;
 
     private final Clusters clusters;
+    private final VmOperations operations = new VmOperations();
     private final Map<ClusterId, VmNames> vmNames = new ConcurrentHashMap<>();
 
     public Directory(Clusters clusters) {
         this.clusters = clusters;
+    }
+
+    public VmOperations operations() {
+        return operations;
     }
 
     /** Something found, with the loop of its cluster. */

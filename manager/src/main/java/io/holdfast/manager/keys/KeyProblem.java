@@ -59,7 +59,7 @@ public enum KeyProblem implements ProblemKind {
             422,
             "The existing disk {0} is not encrypted, so the VM would not be encrypted. Create the VM without encryption, and then run \"holdfast vm encrypt\".",
             "磁盘 {0} 已存在且未加密，虚拟机因此不会被加密。请先创建不加密的虚拟机，再执行 \"holdfast vm encrypt\"。"),
-    ENCRYPT_RUNS(409, "{0} runs. Shut it down before you encrypt it.", "{0} 正在运行。请先关机再加密。"),
+
     ENCRYPT_LUN(
             409,
             "Disk {0} of {1} is a whole LUN, which can't be encrypted. Migrate it to a datastore with volumes first.",

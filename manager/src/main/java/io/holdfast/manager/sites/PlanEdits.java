@@ -7,6 +7,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.backup.Lineage;
 import io.holdfast.core.backup.RecoveryPlan;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.backups.RecoveryPlanJson;
@@ -14,6 +15,7 @@ import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.customization.Readdressing;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.sites.checks.CheckText;
@@ -22,7 +24,6 @@ import io.holdfast.manager.sites.checks.PlanCheck;
 import io.holdfast.manager.sites.peers.PeerSite;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.view.Fields;
-import io.holdfast.manager.view.Sharing;
 import io.holdfast.protocol.peersite.NamesQuestion;
 import io.holdfast.protocol.peersite.SiteNames;
 import io.holdfast.protocol.peersite.SiteQuestion;
@@ -275,7 +276,9 @@ record PlanEdits(Sites sites, PeerLine line, PlanView view, Predicate<String> is
             if (!loop.state().vms().containsKey(vm.id())) {
                 throw SiteText.ONE_CLUSTER.refusal(name);
             }
-            Sharing.refuseCopyOf(vm);
+            if (!vm.onStandby()) {
+                VmOperations.require(loop.state(), VmOperation.REPLICATE, vm);
+            }
             if (vm.hardware().firmware().uefi() && vm.firmwareDisk() == null) {
                 throw SiteText.OLD_FIRMWARE.refusal(name);
             }

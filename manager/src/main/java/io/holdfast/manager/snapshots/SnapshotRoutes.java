@@ -3,6 +3,7 @@ package io.holdfast.manager.snapshots;
 import io.holdfast.api.Api;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -161,6 +162,7 @@ public final class SnapshotRoutes {
 
     private void take(Context context, ClusterLoop loop, Vm vm, Request.AddSnapshot add, TaskKind kind) {
         SnapshotId id = add.id();
+        directory.operations().requireBesideBackup(loop.state(), VmOperation.saving(add.memory()), vm.id());
         firmware.convert(context, loop, vm);
         String title = add.displayName().isEmpty() ? add.name() : add.displayName();
         NewTask task = SnapshotTask.of(kind, vm.id(), loop.state(), id, title).withId(id.value());
@@ -229,6 +231,12 @@ public final class SnapshotRoutes {
         NewTask task = SnapshotTask.of(TaskKind.SNAPSHOT_DELETION, loop.state(), found.thing())
                 .withId(taskId);
         try {
+            directory
+                    .operations()
+                    .requireBesideBackup(
+                            loop.state(),
+                            VmOperation.DELETE_SNAPSHOT,
+                            found.thing().vm());
             works.delete(
                     loop, store(context, loop, Request.DeleteSnapshot.class, task), id, later(context, loop, taskId));
         } catch (ProblemException refused) {

@@ -1,10 +1,6 @@
 package io.holdfast.manager.view;
 
-import io.holdfast.core.Rejected;
-import io.holdfast.core.decision.request.SharedDiskGuard;
 import io.holdfast.core.inventory.DiskFormat;
-import io.holdfast.core.inventory.Vm;
-import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
 
 /** The field {@code sharing} of disks and volumes. The core keeps it in their format. */
@@ -38,12 +34,5 @@ public enum Sharing {
             case MULTI_WRITER -> DiskFormat.SHARED;
             case SCSI_RESERVATIONS -> DiskFormat.SHARED_LUN;
         };
-    }
-
-    /** Stops work that reads all disks of a VM, and of which the core does not hear. */
-    public static void refuseCopyOf(Vm vm) {
-        if (SharedDiskGuard.copy(vm) instanceof Rejected shared) {
-            throw ProblemException.of(shared);
-        }
     }
 }

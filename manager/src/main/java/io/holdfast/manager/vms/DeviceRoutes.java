@@ -5,6 +5,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.NetworkAddress;
@@ -20,6 +21,7 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.link.AgentCommands;
@@ -125,6 +127,7 @@ public final class DeviceRoutes {
         Fields.of(context.body()).end();
         State state = found.loop().state();
         Vm vm = found.thing();
+        VmOperations.require(state, VmOperation.RESET, vm);
         CommandResult unused = ask(
                 state,
                 vm,
@@ -246,6 +249,7 @@ public final class DeviceRoutes {
         long run = run(state, vm.id());
         Request.UnplugDisk unplug = new Request.UnplugDisk(vm.id(), run, id);
         refuse(state, unplug);
+        directory.operations().requireBesideBackup(state, VmOperation.REMOVE_DISK, vm.id());
         vm.disks().stream()
                 .filter(disk -> disk.id().equals(id))
                 .forEach(

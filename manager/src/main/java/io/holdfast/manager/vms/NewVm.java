@@ -3,6 +3,7 @@ package io.holdfast.manager.vms;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.cpu.CpuAllocation;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.DatastoreId;
@@ -24,6 +25,7 @@ import io.holdfast.manager.customization.NewCustomization;
 import io.holdfast.manager.folders.Folder;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.keys.KeyProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
@@ -34,6 +36,7 @@ import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.Sharing;
 import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
+import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.volumes.VolumeNames;
 import io.holdfast.manager.volumes.VolumeWorks;
 import java.nio.charset.StandardCharsets;
@@ -241,7 +244,10 @@ public final class NewVm {
         List<Disk> disks = new ArrayList<>();
         Vm model = deployed == null ? original : deployed.vm();
         if (original != null) {
-            Sharing.refuseCopyOf(original);
+            // A repeated request may have its snapshot already.
+            if (!state.snapshots().containsKey(SnapshotWorks.ofClone(id.value()))) {
+                VmOperations.require(state, VmOperation.CLONE, original);
+            }
             snapshot = CloneSnapshots.wanted(state, original, id);
             ofOriginal = Belonging.of(state, original);
         }

@@ -6,6 +6,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostId;
@@ -139,6 +140,9 @@ public final class VmRoutes {
         fields.end();
         creations.finishLeftovers(context, loop, asked);
         Request.AddSnapshot snapshot = asked.snapshot();
+        if (snapshot != null && !loop.state().snapshots().containsKey(snapshot.id())) {
+            directory.operations().requireBesideBackup(loop.state(), VmOperation.CLONE, snapshot.vm());
+        }
         refuse(loop, snapshot == null ? loop.state() : CloneSnapshots.after(loop.state(), snapshot), asked);
         works.requireRoom(loop.state(), asked.copies());
         Vm seen = look.at(loop.state(), asked.vm(), asked.files());

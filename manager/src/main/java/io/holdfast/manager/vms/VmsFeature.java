@@ -45,6 +45,7 @@ public final class VmsFeature {
                         creations)
                 .routes());
         frame.serve(new RestartRoutes(frame.directory(), frame.writes(), view, admission).routes());
+        frame.serve(new OperationRoutes(frame.directory()).routes());
         frame.serve(new MoveTargetRoutes(frame.directory()).routes());
         frame.serve(new DeviceRoutes(
                         frame.directory(),

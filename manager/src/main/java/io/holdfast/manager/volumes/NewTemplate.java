@@ -1,6 +1,7 @@
 package io.holdfast.manager.volumes;
 
 import io.holdfast.core.State;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
@@ -8,11 +9,11 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.http.Directory;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
-import io.holdfast.manager.view.Sharing;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ record NewTemplate(Vm vm, List<Volume> volumes) {
 
     static NewTemplate of(String id, Fields fields, State state, VolumeWorks works) {
         Vm vm = Directory.vmIn(state, FIELD, fields.text(FIELD)).atNextStart();
-        Sharing.refuseCopyOf(vm);
+        VmOperations.require(state, VmOperation.TEMPLATE, vm);
         List<Disk> disks = copied(vm);
         if (disks.isEmpty()) {
             throw ProblemException.about(FIELD, TemplateProblem.TEMPLATE_NO_DISK, vm.name());

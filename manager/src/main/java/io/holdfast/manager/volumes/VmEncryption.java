@@ -3,18 +3,19 @@ package io.holdfast.manager.volumes;
 import io.holdfast.api.Api;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.keys.KeyProblem;
@@ -77,8 +78,8 @@ record VmEncryption(Frame frame, VolumeWorks works) {
                 throw KeyProblem.ENCRYPT_LUN.refusal(disk.id(), vm.name());
             }
         }
-        if (!plain.isEmpty() && state.placements().get(vm.id()) instanceof Placement run && run.live()) {
-            throw KeyProblem.ENCRYPT_RUNS.refusal(vm.name());
+        if (!plain.isEmpty()) {
+            VmOperations.require(state, VmOperation.ENCRYPT, vm);
         }
     }
 

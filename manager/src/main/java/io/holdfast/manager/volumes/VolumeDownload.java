@@ -1,12 +1,13 @@
 package io.holdfast.manager.volumes;
 
 import io.holdfast.core.State;
-import io.holdfast.core.decision.request.ReplicaGuard;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.problem.ProblemException;
@@ -59,17 +60,12 @@ public final class VolumeDownload {
         }
         Map<VmId, Long> runs = new HashMap<>();
         for (Vm vm : state.vms().values()) {
-            if (ReplicaGuard.torn(vm) && vm.disks().stream().anyMatch(volume::is)) {
-                throw ProblemException.of(ReplicaGuard.refusal(vm));
-            }
-            Placement placement = state.placements().get(vm.id());
-            if (placement != null
-                    && vm.disks().stream()
-                            .anyMatch(disk -> !disk.readOnly() && disk.volume().equals(volume.file()))) {
-                if (placement.live()) {
-                    throw inUse();
+            // A replica receives its read-only disks too.
+            if (vm.disks().stream().anyMatch(disk -> (!disk.readOnly() || vm.onStandby()) && volume.is(disk))) {
+                VmOperations.require(state, VmOperation.DOWNLOAD_DISK, vm);
+                if (state.placements().get(vm.id()) instanceof Placement placement) {
+                    runs.put(vm.id(), placement.highestRun());
                 }
-                runs.put(vm.id(), placement.highestRun());
             }
         }
         return runs;

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -251,6 +252,7 @@ public final class VolumeRoutes {
                         "replaces.disk",
                         Refusal.REJECT_UNKNOWN_DEVICE,
                         List.of(vm.name(), asked))));
+        directory.operations().requireBesideBackup(state, VmOperation.STORAGE_MIGRATION, vm.id());
         Datastore target = Objects.requireNonNull(state.datastores().get(datastore));
         String name = fields.text("name", VolumeNames.free(state, vm.name(), asked + "-" + target.name(), id));
         DiskFormat format = target.formatFor(DiskFormat.QCOW2);
@@ -337,6 +339,10 @@ public final class VolumeRoutes {
         Fields fields = Fields.of(context.body());
         long size = fields.number("sizeBytes");
         fields.end();
+        State before = found.loop().state();
+        before.vms().values().stream()
+                .filter(vm -> vm.disks().stream().anyMatch(found.thing()::is))
+                .forEach(vm -> directory.operations().requireBesideBackup(before, VmOperation.RESIZE_DISK, vm.id()));
         runs.resize(context, found.loop(), found.thing(), size);
         writes.submit(
                 context,

@@ -5,9 +5,11 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.Request.PlugDisk.Guard;
-import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.datastores.AddedLease;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmConditions;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
@@ -46,7 +48,7 @@ final class DeviceRequests {
             return reject(Rejected.Code.CONFLICT, "disks", Refusal.REJECT_ID_TAKEN, disk.id());
         }
         Placement live = turn.live(plug.vm());
-        Rejected busy = busy(turn, present, live);
+        Rejected busy = OperationTable.refusal(turn, VmOperation.ADD_DISK, present);
         if (busy != null) {
             return busy;
         }
@@ -70,7 +72,10 @@ final class DeviceRequests {
         }
         // Only a start lays the backup under an overlay.
         Rejected rejected = Rejected.first(
-                live == null ? null : VolumeRequests.whole(turn, List.of(disk)), Validation.vm(turn, changed, present));
+                live == null ? null : VolumeRequests.whole(turn, List.of(disk)),
+                Validation.vm(turn, changed, present),
+                disk.shared() ? OperationTable.refusal(turn, VmOperation.ADD_SHARED_DISK, present) : null,
+                disk.encrypted() ? OperationTable.refusal(turn, VmOperation.ADD_ENCRYPTED_DISK, present) : null);
         if (rejected == null) {
             if (live != null && AddedLease.needed(live, disk) && plug.guard() instanceof Guard guard) {
                 turn.guard(plug.vm(), new LeaseGeneration(disk.datastore(), guard.generation()));
@@ -138,10 +143,11 @@ final class DeviceRequests {
         }
         Placement live = turn.live(unplug.vm());
         // A stopped VM may be without a disk for a while: that is how its only one is replaced.
-        if ((live != null || present.requested() == RequestedState.STARTED) && !boots(present.withDisks(left))) {
+        if ((live != null || present.requested() == RequestedState.STARTED)
+                && !VmConditions.boots(present.withDisks(left))) {
             return reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_UNPLUG_LAST, unplug.disk(), present.name());
         }
-        Rejected busy = busy(turn, present, live);
+        Rejected busy = OperationTable.refusal(turn, VmOperation.REMOVE_DISK, present);
         if (busy != null) {
             return busy;
         }
@@ -149,7 +155,7 @@ final class DeviceRequests {
             return busy(present);
         }
         Vm changed = Slots.fixed(present).withDisks(left);
-        Rejected kept = Rejected.first(SnapshotHolds.keeps(turn, changed), DiskMirrors.underWay(turn, present.id()));
+        Rejected kept = SnapshotHolds.keeps(turn, changed);
         if (kept == null) {
             turn.put(changed);
             SharedVolumes.changed(turn);
@@ -187,7 +193,9 @@ final class DeviceRequests {
                 .toList());
         Rejected rejected = Rejected.first(
                 changed.nics().contains(wanted) ? null : missing(present, wanted.mac()),
-                change.done() ? null : unfit(turn, present, wanted.network()),
+                change.done() || (changed.equals(present) && turn.live(present.id()) == null)
+                        ? null
+                        : unfit(turn, present, wanted.network()),
                 DiskValidation.nics(turn, changed));
         if (rejected == null) {
             turn.put(changed);
@@ -198,7 +206,7 @@ final class DeviceRequests {
     /** Why the VM can't get an adapter in this network now. */
     private static @Nullable Rejected unfit(StepDraft turn, Vm vm, String network) {
         Placement live = turn.live(vm.id());
-        Rejected busy = busy(turn, vm, live);
+        Rejected busy = OperationTable.refusal(turn, VmOperation.ADD_ADAPTER, vm);
         if (busy == null
                 && live != null
                 && turn.host(live.host()).networks().stream()
@@ -221,6 +229,9 @@ final class DeviceRequests {
         if (left.size() == present.nics().size()) {
             return missing(present, unplug.mac());
         }
+        if (OperationTable.refusal(turn, VmOperation.REMOVE_ADAPTER, present) instanceof Rejected barred) {
+            return barred;
+        }
         if (turn.live(unplug.vm()) instanceof Placement live && live.servingRun() != unplug.run()) {
             return busy(present);
         }
@@ -228,24 +239,8 @@ final class DeviceRequests {
         return null;
     }
 
-    /** It has a disk, a kernel or a disc. */
-    static boolean boots(Vm vm) {
-        return !vm.guestDisks().isEmpty()
-                || !vm.boot().kernel().isBlank()
-                || vm.hardware().disc() != null;
-    }
-
     private static Rejected missing(Vm vm, String device) {
         return reject(Rejected.Code.NOT_FOUND, "device", Refusal.REJECT_UNKNOWN_DEVICE, vm.name(), device);
-    }
-
-    /** Which run has a device is clear only while one runs steadily, or none. */
-    private static @Nullable Rejected busy(StepDraft turn, Vm vm, @Nullable Placement live) {
-        boolean steady = live == null
-                || !live.migrating()
-                        && !turn.recoveries.containsKey(vm.id())
-                        && !turn.stops.containsKey(RunKey.of(live));
-        return steady ? SnapshotRequests.start(turn, vm) : busy(vm);
     }
 
     private static Rejected busy(Vm vm) {

@@ -4,17 +4,14 @@ import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request.MirrorReported;
-import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.DatastoreSpace;
-import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Refusal;
@@ -37,25 +34,17 @@ final class DiskMirrors {
             return null;
         }
         Placement live = turn.live(mirror.vm());
-        if (live == null
-                || !live.only(mirror.run())
-                || turn.recoveries.containsKey(mirror.vm())
-                || turn.stops.containsKey(RunKey.of(live))
-                || turn.moves().containsKey(mirror.vm())) {
+        if (live == null || !live.only(mirror.run())) {
             return reject(Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_DISK_MOVE_RUNS, turn.name(mirror.vm()));
         }
-        Rejected wrong =
-                Rejected.first(underWay(turn, mirror.vm()), DiskMoves.unfit(turn, volume, replacement(mirror)));
+        Rejected wrong = DiskMoves.unfit(turn, volume, replacement(mirror));
         return wrong != null ? wrong : unsafe(turn, volume, mirror, live);
     }
 
     private static @Nullable Rejected unsafe(StepDraft turn, Volume volume, Mirror mirror, Placement live) {
         Vm vm = turn.vm(mirror.vm());
         Disk disk = Objects.requireNonNull(DiskMoves.original(vm, replacement(mirror)));
-        Rejected needsBackup = VolumeRequests.whole(turn, vm.disks());
-        if (needsBackup != null) {
-            return needsBackup;
-        }
+
         if (disk.readOnly()) {
             return reject(Rejected.Code.CONFLICT, "replaces", Refusal.REJECT_DISK_MOVE_READ_ONLY, disk.id(), vm.name());
         }
@@ -91,16 +80,8 @@ final class DiskMirrors {
         return Objects.requireNonNull(turn.datastores().get(id)).location();
     }
 
-    private static Volume.Source.Replacement replacement(Mirror mirror) {
+    static Volume.Source.Replacement replacement(Mirror mirror) {
         return new Volume.Source.Replacement(mirror.vm(), mirror.copy());
-    }
-
-    /** Why the disks and the hardware of a VM can't change now: a switch can't be refused. Null: no disk moves. */
-    static @Nullable Rejected underWay(StepDraft turn, VmId vm) {
-        Volume volume = UnfinishedDisks.mirrorOf(turn, vm);
-        return volume == null
-                ? null
-                : reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_DISK_MOVES, turn.name(vm), volume.name());
     }
 
     /** The move's run may be alive. */

@@ -4,6 +4,8 @@ import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.inventory.Disk;
@@ -105,21 +107,14 @@ final class DiskMoves {
                 && disk.volume().equals(move.copy().volume());
     }
 
-    /**
-     * Why this VM can't take a snapshot now, which would wait for the move and hold it up; null: no disk of it moves.
-     */
-    static @Nullable Rejected underWay(StepDraft turn, Vm vm) {
-        for (Volume volume : turn.volumes().values()) {
-            if (volume.source() instanceof Volume.Source.Replacement move
-                    && move.vm().equals(vm.id())) {
-                return reject(
-                        Rejected.Code.NOT_NOW,
-                        "vm",
-                        Refusal.REJECT_VOLUME_READ,
-                        move.copy().volume(),
-                        volume.name());
-            }
-        }
-        return DiskMirrors.underWay(turn, vm.id());
+    /** What the table has against beginning this move, whether the VM runs or not; null: nothing, or it is no move. */
+    static @Nullable Rejected barred(StepDraft turn, Volume volume) {
+        Volume.Source source = volume.source() instanceof Volume.Source.Mirror mirror
+                ? DiskMirrors.replacement(mirror)
+                : volume.source();
+        return source instanceof Volume.Source.Replacement move && turn.vms().get(move.vm()) instanceof Vm vm
+                ? OperationTable.refusal(
+                        turn, VmOperation.STORAGE_MIGRATION, vm, move.copy().volume())
+                : null;
     }
 }

@@ -11,7 +11,6 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.Volume;
@@ -72,13 +71,14 @@ final class DrillCopies {
         };
     }
 
-    /** The VMs that it would change, move, tie to something, or start again. */
+    /**
+     * The VMs that it would change, move, tie to something, or start again, before the table of operations is asked.
+     */
     private static Collection<VmId> changed(StepDraft turn, Request request) {
         return switch (request) {
-            case Request.StartVm start -> again(turn, start.vm());
             case Request.StartVmOn start -> again(turn, start.vm());
             case Request.SetRequestedState set when set.state() != RequestedState.STOPPED -> List.of(set.vm());
-            case Request.RestartVm restart -> List.of(restart.vm());
+
             case Request.ChangeVm change -> List.of(change.vm().id());
             case Request.GrowVm grow -> List.of(grow.vm());
             case Request.PlugDisk plug -> List.of(plug.vm());
@@ -88,9 +88,7 @@ final class DrillCopies {
             case Request.UnplugNic unplug -> List.of(unplug.vm());
             case Request.MoveVm move -> List.of(move.vm());
             case Request.BalanceVm move -> List.of(move.vm());
-            case Request.AddSnapshot add -> List.of(add.vm());
-            case Request.PutSnapshotPlan put -> List.of(put.plan().vm());
-            case Request.Site(SiteRequest.Join join) -> List.of(join.vm());
+
             case Request.PutRule put -> put.rule().vms();
             case Request.PutService put ->
                 put.service().members().stream().map(Service.Member::vm).toList();

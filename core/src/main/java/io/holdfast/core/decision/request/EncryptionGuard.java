@@ -3,45 +3,27 @@ package io.holdfast.core.decision.request;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Wording;
-import io.holdfast.core.volumes.Memory;
-import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** No request turns encrypted data into plain data, or restarts a guest whose key is locked. */
+/** No request turns encrypted data into plain data. */
 final class EncryptionGuard {
     private EncryptionGuard() {}
 
     /** Why this request must not even be tried; null: it may. */
     static @Nullable Rejected before(StepDraft turn, Request request) {
-        return switch (request) {
-            case Request.AddVolume add -> made(turn, add.volume());
-            // QEMU 7.2 aborts when it saves memory into an encrypted QCOW2.
-            case Request.AddSnapshot add
-            when add.memory() != Memory.Wish.NONE && turn.vms().get(add.vm()) instanceof Vm vm && vm.encrypted() ->
-                refused(Rejected.Code.CONFLICT, vm.name(), Phrase.ENCRYPTION_MEMORY);
-            case Request.AddSnapshot add -> locked(turn, add.vm());
-            case Request.RevertToSnapshot revert
-            when turn.snapshots().get(revert.snapshot()) instanceof Snapshot to -> locked(turn, to.vm());
-            case Request.RestartVm restart -> locked(turn, restart.vm());
-            default -> null;
-        };
-    }
-
-    private static @Nullable Rejected locked(StepDraft turn, VmId id) {
-        return turn.vms().get(id) instanceof Vm vm && EncryptedVms.locked(turn, vm) != null
-                ? refused(Rejected.Code.NOT_NOW, vm.name(), Message.WAIT_KEY_LOCKED)
-                : null;
+        return request instanceof Request.AddVolume add ? made(turn, add.volume()) : null;
     }
 
     private static @Nullable Rejected made(StepDraft turn, Volume volume) {
@@ -67,8 +49,9 @@ final class EncryptionGuard {
             case Volume.Source.Mirror mirror ->
                 refused(Rejected.Code.NOT_NOW, turn.name(mirror.vm()), Phrase.ENCRYPTION_RUNS);
             case Volume.Source.Replacement move
-            when turn.stored().replicated().containsKey(move.vm()) ->
-                refused(Rejected.Code.CONFLICT, turn.name(move.vm()), Phrase.ENCRYPTION_REPLICATED);
+            when turn.vms().get(move.vm()) instanceof Vm vm ->
+                OperationTable.refusal(
+                        turn, VmOperation.ENCRYPT, vm, move.copy().volume());
             case null, default -> null;
         };
     }

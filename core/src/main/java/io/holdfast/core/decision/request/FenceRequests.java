@@ -104,14 +104,6 @@ final class FenceRequests {
         return starts ? VmRequests.start(turn, id) : null;
     }
 
-    /** Why this VM must not be started, or null. */
-    static @Nullable Rejected held(StepDraft turn, Vm vm) {
-        GuestFence fence = GuestFences.of(turn, vm.id());
-        return fence.held() && fence.order() instanceof GuestFence.Order order
-                ? Rejected.reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_HELD, vm.name(), order.actor())
-                : null;
-    }
-
     /** A person wants the VM off, so its release starts nothing. */
     static void stopped(StepDraft turn, VmId vm) {
         GuestFence fence = GuestFences.of(turn, vm);

@@ -6,6 +6,8 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.movement.MigrationPlanning;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.LiveMigrations;
@@ -45,8 +47,12 @@ final class MoveRequests {
         List<Vm> movers = MigrationPlanning.withMates(turn, vm.id()).stream()
                 .filter(each -> each.id().equals(vm.id()) || !isThere(turn, each, host))
                 .toList();
+        VmOperation operation = request.live() ? VmOperation.LIVE_MIGRATION : VmOperation.COLD_MIGRATION;
         LiveTargets targets = new LiveTargets(turn);
         for (Vm each : movers) {
+            if (OperationTable.refusal(turn, operation, each, host.name()) instanceof Rejected barred) {
+                return barred;
+            }
             Message obstacle = LiveMigrations.obstacle(turn, each.id());
             boolean coldDoes = obstacle == Message.MOVE_NOT_LIVE && !request.live();
             if (obstacle != null && !coldDoes) {

@@ -10,11 +10,9 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.passthrough.DeviceLabel;
 import io.holdfast.core.passthrough.HostDevice;
-import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Sentence;
-import io.holdfast.core.volumes.Memory;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,26 +22,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The labels of host devices, and what a VM with such a device can't do. */
+/** The labels of host devices, at hosts and at VMs. */
 final class PassthroughRequests {
     private static final int MOST_PER_VM = 8;
     private static final int HIGHEST_VLAN = 4094;
     private static final String FIELD = "hardware.passthrough";
 
     private PassthroughRequests() {}
-
-    /** Why this request must not even be tried; null: it may. */
-    static @Nullable Rejected before(StepDraft turn, Request request) {
-        return switch (request) {
-            case Request.AddSnapshot add
-            when add.memory() != Memory.Wish.NONE && turn.vms().get(add.vm()) instanceof Vm vm && vm.hasPassthrough() ->
-                conflict("vm", vm.name(), Phrase.DEVICE_NO_MEMORY.asArgument());
-            case Request.Site(SiteRequest.Join join)
-            when turn.vms().get(join.vm()) instanceof Vm vm
-                    && (vm.hasPassthrough() || vm.atNextStart().hasPassthrough()) -> replicated(vm);
-            default -> null;
-        };
-    }
 
     /** No host needs to have its labels: a restore must not fail for a device. */
     static @Nullable Rejected check(Vm vm) {

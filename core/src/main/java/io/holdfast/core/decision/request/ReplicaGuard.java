@@ -4,9 +4,11 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmCondition;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.SharedVolumes;
-import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Home;
 import io.holdfast.core.inventory.Replica;
@@ -68,11 +70,10 @@ public final class ReplicaGuard {
 
     private static boolean allowed(StepDraft turn, Vm vm, Request request) {
         return switch (request) {
-            case Request.DeleteSnapshot _ ->
-                vm.part().role() != Replica.Role.SETTLING
-                        && (turn.live(vm.id()) == null || DiskWork.underWay(turn, vm.id()));
-            case Request.AddSnapshot _ -> !torn(vm) && turn.live(vm.id()) == null;
-            case Request.RemoveVm _, Request.StopVm _ -> turn.cluster().homeOf(vm) == null;
+            // The table of operations judges these.
+            case Request.DeleteSnapshot _, Request.AddSnapshot _, Request.StopVm _ -> true;
+            case Request.RemoveVm _ ->
+                OperationTable.refusalBy(turn, VmOperation.DELETE, vm, VmCondition.REPLICA) == null;
             case Request.ChangeVm(Vm asked) -> undescribed(asked).equals(undescribed(vm));
             case Request.DescribeSnapshot _,
                     Request.FinishSnapshot _,
@@ -162,6 +163,12 @@ public final class ReplicaGuard {
                 return HomeRequests.refuse(home, Phrase.PLAN_LEAVES);
             }
             if (is != null && !sameDisks) {
+                if (is.encrypted()
+                        && !hostsWord
+                        && OperationTable.refusalBy(turn, VmOperation.ADD_ENCRYPTED_DISK, was, VmCondition.REPLICATED)
+                                instanceof Rejected plain) {
+                    return plain;
+                }
                 if (is.disks().stream().anyMatch(Replica::isJournal)) {
                     return HomeRequests.refuse(home, Phrase.PLAN_JOURNAL, is.name());
                 }

@@ -4,6 +4,8 @@ import io.holdfast.core.About;
 import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.DiskWork;
@@ -33,6 +35,13 @@ final class ReplicaRequests {
     static @Nullable Rejected join(StepDraft turn, Home home, VmId id) {
         if (!(turn.vms().get(id) instanceof Vm vm)) {
             return Rejected.unknown(id);
+        }
+        if (!vm.onStandby()
+                && Rejected.first(
+                                OperationTable.refusal(turn, VmOperation.REPLICATE, vm),
+                                OperationTable.refusal(turn, VmOperation.REPLICATE, vm.atNextStart()))
+                        instanceof Rejected barred) {
+            return barred;
         }
         if (turn.cluster().homeOf(vm) instanceof Home its) {
             return its.equals(home) ? null : HomeRequests.refuse(its, Phrase.PLAN_HAS_VM, vm.name());

@@ -56,9 +56,7 @@ public final class Requests {
         if (EncryptionGuard.before(turn, request) instanceof Rejected encrypted) {
             return encrypted;
         }
-        if (PassthroughRequests.before(turn, request) instanceof Rejected device) {
-            return device;
-        }
+
         if (request instanceof Request.Site) {
             return apply(turn, actor, request); // The timeline gets only what it has changed.
         }

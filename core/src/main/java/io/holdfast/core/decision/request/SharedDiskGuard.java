@@ -6,6 +6,7 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.decision.operations.OperationTable;
 import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
@@ -13,41 +14,25 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
-import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.core.text.Refusal;
-import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What requests may do to shared disks, and to their members: the VMs that have one (safety argument, section 1). A
- * member is never paused, and nothing holds its partners still for a copy.
+ * What requests may do to shared disks, and to their members: the VMs that have one (safety argument, section 1).
+ * {@link OperationTable} has the operations that a member loses.
  */
-public final class SharedDiskGuard {
+final class SharedDiskGuard {
     private SharedDiskGuard() {}
-
-    /** The answer to whatever would copy or save this VM; null: it has no shared disk. */
-    public static @Nullable Rejected copy(@Nullable Vm vm) {
-        return vm != null && vm.sharesDisks()
-                ? reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_SHARED_COPY, vm.name())
-                : null;
-    }
 
     /** Why this request must not even be tried; null: it may. */
     static @Nullable Rejected before(StepDraft turn, Request request) {
-        Map<VmId, Vm> members = turn.stored().sharing();
+
         return switch (request) {
-            case Request.AddSnapshot add -> copy(members.get(add.vm()));
-            case Request.PutSnapshotPlan put -> copy(members.get(put.plan().vm()));
-            // An old database may still list one.
-            case Request.RevertToSnapshot revert
-            when turn.snapshots().get(revert.snapshot()) instanceof Snapshot to -> copy(members.get(to.vm()));
-            case Request.Site(SiteRequest.Join join) -> copy(members.get(join.vm()));
-            case Request.AddVolume add -> made(members, add.volume());
+            case Request.AddVolume add -> made(add.volume());
             case Request.ResizeVolume resize
             when shared(turn, resize.volume()) instanceof Volume volume -> fixed(volume.name());
             case Request.DeleteVolume delete
@@ -66,7 +51,7 @@ public final class SharedDiskGuard {
                 : null;
     }
 
-    private static @Nullable Rejected made(Map<VmId, Vm> members, Volume volume) {
+    private static @Nullable Rejected made(Volume volume) {
         Volume.Source.Copy moved = switch (volume.source()) {
             case Volume.Source.Mirror mirror -> mirror.copy();
             case Volume.Source.Replacement move -> move.copy();
@@ -75,9 +60,7 @@ public final class SharedDiskGuard {
         if (moved != null && moved.format().shared()) {
             return fixed(moved.volume());
         }
-        if (volume.source() instanceof Volume.Source.Mirror mirror && members.get(mirror.vm()) instanceof Vm vm) {
-            return reject(Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_SHARED_PAUSE, vm.name());
-        }
+
         if (volume.format() == DiskFormat.SHARED_LUN) {
             return invalid(Refusal.REJECT_SHARING_LUN);
         }

@@ -6,12 +6,13 @@ import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmCondition;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.DatastoreSpace;
-import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.health.Hello;
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
@@ -48,12 +49,8 @@ final class SnapshotRequests {
             return Rejected.unknown(add.vm());
         }
         Rejected wrong = Rejected.first(
-                Validation.name(add.name()),
-                DiskMoves.underWay(turn, vm),
-                VolumeRequests.whole(turn, vm.disks()),
-                busy(turn, vm),
-                start(turn, vm),
-                unfit(turn, vm));
+                Validation.name(add.name()), OperationTable.refusal(turn, VmOperation.saving(add.memory()), vm));
+        wrong = wrong != null ? wrong : unfit(turn, vm);
         wrong = wrong != null || add.memory() == Memory.Wish.NONE ? wrong : unfitForMemory(turn, vm);
         if (wrong != null) {
             return wrong;
@@ -107,10 +104,7 @@ final class SnapshotRequests {
     }
 
     private static @Nullable Rejected unfitForMemory(StepDraft turn, Vm vm) {
-        Rejected unfit = MemoryHolds.unfit(turn, vm);
-        if (unfit != null || !(turn.live(vm.id()) instanceof Placement live)) {
-            return unfit;
-        }
+        Placement live = turn.placement(vm.id());
         if (turn.health(live.host()).hello() instanceof Hello hello && !hello.knowsMemory()) {
             return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_MEMORY_AGENT, vm.name(), turn.name(live.host()));
         }
@@ -175,7 +169,8 @@ final class SnapshotRequests {
         if (snapshot == null || vm == null) {
             return unknown(id);
         }
-        Rejected wrong = Rejected.first(busy(turn, vm), start(turn, vm), SnapshotHolds.copied(turn, snapshot));
+        Rejected wrong = Rejected.first(
+                OperationTable.refusal(turn, VmOperation.DELETE_SNAPSHOT, vm), SnapshotHolds.copied(turn, snapshot));
         if (wrong == null) {
             begin(turn, vm, snapshot, Snapshot.Stage.DELETING);
             Settling.deleteHistory(turn, snapshot);
@@ -220,21 +215,18 @@ final class SnapshotRequests {
         if (!snapshot.reaches(beforeMillis)) {
             return unknown(id);
         }
-        Placement live = turn.live(vm.id());
+        Rejected barred = OperationTable.refusal(turn, VmOperation.REVERT, vm);
         Revert revert = new Revert(vm, snapshot);
         Vm begun = revert.begun(turn.volumes().values(), settings);
         boolean changes = !begun.equals(vm);
         // Before the refusal of a VM that runs: a revert with a restart ends the guest if that is the only one.
         Rejected wrong = Rejected.first(
-                Unverified.refusal(turn.stored(), vm.id()),
-                busy(turn, vm),
+                barred != null && barred.message() != Refusal.REJECT_VM_RUNS ? barred : null,
                 revert.refusal(settings),
-                changes ? Rejected.first(CpuRequests.cores(begun, vm), Validation.vm(turn, begun, vm)) : null);
+                changes ? Rejected.first(CpuRequests.cores(begun, vm), Validation.vm(turn, begun, vm)) : null,
+                barred);
         if (wrong != null) {
             return wrong;
-        }
-        if (live != null) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, vm.name(), turn.name(live.host()));
         }
         if (snapshot.stage() == Snapshot.Stage.CREATING || snapshot.stage() == Snapshot.Stage.DELETING) {
             return reject(
@@ -268,7 +260,7 @@ final class SnapshotRequests {
         if (snapshot.stage() != Snapshot.Stage.REVERTING && !untouched) {
             return reject(Rejected.Code.NOT_NOW, "snapshot", Refusal.REJECT_NOT_REVERTING, vm.name(), snapshot.name());
         }
-        Rejected working = working(turn, vm);
+        Rejected working = OperationTable.refusalBy(turn, VmOperation.REVERT, vm, VmCondition.SNAPSHOT_WORK);
         if (working == null) {
             turn.change(new Change.PutSnapshot(snapshot.ready(snapshot.frozen())));
         }
@@ -283,73 +275,8 @@ final class SnapshotRequests {
         }
     }
 
-    /** It is being started, moved or recovered, or its disks are worked on. */
-    private static @Nullable Rejected busy(StepDraft turn, Vm vm) {
-        Rejected working = working(turn, vm);
-        Placement live = turn.live(vm.id());
-        boolean between = turn.recoveries.containsKey(vm.id())
-                || turn.moves().containsKey(vm.id())
-                || (live != null && live.migrating())
-                || (live == null && vm.requested() == RequestedState.STARTED);
-        boolean ignored = vm.requested() == RequestedState.IGNORED || vm.requested() == RequestedState.DISABLED;
-        if (working != null) {
-            return working;
-        }
-        if (between) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_SNAPSHOT_NOT_NOW, vm.name());
-        }
-        return ignored
-                ? reject(
-                        Rejected.Code.NOT_NOW,
-                        "vm",
-                        Refusal.REJECT_VM_IGNORED,
-                        vm.name(),
-                        vm.requested().message().asArgument())
-                : null;
-    }
-
-    static @Nullable Rejected working(StepDraft turn, Vm vm) {
-        for (Snapshot snapshot : turn.snapshots().values()) {
-            if (snapshot.vm().equals(vm.id()) && snapshot.inRun()) {
-                return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_SNAPSHOT_WORK, vm.name(), snapshot.name());
-            }
-        }
-        return null;
-    }
-
-    /** Why the guest may not run now; null: it may. One whose disks are half taken back must not see them. */
-    static @Nullable Rejected start(StepDraft turn, Vm vm) {
-        Rejected working = Rejected.first(Unverified.refusal(turn.stored(), vm.id()), working(turn, vm));
-        if (working != null) {
-            return working;
-        }
-        for (Snapshot snapshot : turn.snapshots().values()) {
-            if (snapshot.vm().equals(vm.id()) && snapshot.stage() == Snapshot.Stage.REVERTING) {
-                return halfReverted(vm, snapshot);
-            }
-        }
-        return null;
-    }
-
-    private static Rejected halfReverted(Vm vm, Snapshot snapshot) {
-        return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_SNAPSHOT_HALF, vm.name(), snapshot.name());
-    }
-
-    /** Every disk that the guest writes to can keep snapshots. */
+    /** It has a disk to take a snapshot of, and each datastore has the room. */
     private static @Nullable Rejected unfit(StepDraft turn, Vm vm) {
-        for (Disk disk : written(vm)) {
-            Datastore datastore = turn.datastores().get(disk.datastore());
-            boolean fit = datastore != null && datastore.growsAndSnapshots(disk.format());
-            if (!fit) {
-                return reject(
-                        Rejected.Code.CONFLICT,
-                        "vm",
-                        Refusal.REJECT_SNAPSHOT_DISK,
-                        disk.volume(),
-                        vm.name(),
-                        turn.name(disk.datastore()));
-            }
-        }
         for (Disk disk : written(vm)) {
             long taken = Objects.requireNonNull(turn.datastores().get(disk.datastore()))
                     .reservedFor(disk.sizeBytes());
@@ -379,7 +306,8 @@ final class SnapshotRequests {
         Rejected wrong = Rejected.first(
                 Validation.range("everyMinutes", plan.everyMinutes(), 15, 525_600),
                 Validation.range("keep", plan.keep(), 1, 32),
-                unfit(turn, vm));
+                OperationTable.refusal(turn, VmOperation.SNAPSHOT_PLAN, vm));
+        wrong = wrong != null ? wrong : unfit(turn, vm);
         if (wrong == null) {
             turn.change(new Change.PutSnapshotPlan(plan));
         }

@@ -5,13 +5,14 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.recovery.GuestRestarts;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.inventory.Host;
-import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -72,15 +73,12 @@ final class StartRequests {
         if (!(turn.vms().get(request.vm()) instanceof Vm vm)) {
             return Rejected.unknown(request.vm());
         }
-        if (!(turn.live(vm.id()) instanceof Placement run) || vm.requested() != RequestedState.STARTED) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_RESTART_OFF, vm.name());
+        if (OperationTable.refusal(turn, VmOperation.RESTART, vm) instanceof Rejected barred) {
+            return barred;
         }
+        Placement run = turn.placement(vm.id());
         Rejected rejected = Rejected.first(
                 Validation.range("graceMillis", request.graceMillis(), 0, Shutdown.LONGEST_GRACE_MILLIS),
-                SnapshotRequests.start(turn, vm),
-                DeviceRequests.boots(vm.atNextStart())
-                        ? null
-                        : reject(Rejected.Code.NOT_NOW, "disks", Refusal.REJECT_START_NO_DISK, vm.name()),
                 obstacle(turn, vm, run) instanceof String why
                         ? reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_RESTART, vm.name(), why)
                         : null,

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.request;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.cpu.CpuAllocation;
+import io.holdfast.core.decision.operations.VmConditions;
 import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LunRules;
@@ -284,8 +285,7 @@ public final class Validation {
     static @Nullable Rejected vm(StepDraft turn, Vm vm, @Nullable Vm before) {
         boolean sameDisks = before != null && before.disks().equals(vm.disks());
         boolean sameNics = before != null && before.nics().equals(vm.nics());
-        boolean awaitsDisk =
-                before != null && !DeviceRequests.boots(before) && vm.requested() != RequestedState.STARTED;
+        boolean awaitsDisk = before != null && !VmConditions.boots(before) && vm.requested() != RequestedState.STARTED;
         Rejected basics = Rejected.first(
                 name(vm.name()),
                 Architectures.refusal(turn.cluster(), vm),
@@ -316,7 +316,7 @@ public final class Validation {
                 words(vm),
                 TuningRequests.check(vm),
                 PassthroughRequests.check(vm),
-                DeviceRequests.boots(vm) || awaitsDisk
+                VmConditions.boots(vm) || awaitsDisk
                         ? null
                         : Rejected.reject(Rejected.Code.INVALID, "disks", Refusal.REJECT_VM_NO_DISK),
                 sameDisks || DrillCopy.is(vm) ? null : DiskValidation.disks(turn, vm),

@@ -7,6 +7,9 @@ import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmCondition;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.Unverified;
@@ -101,11 +104,11 @@ final class VmRequests {
         boolean starts = vm.requested() == RequestedState.STARTED && before.requested() != RequestedState.STARTED;
         Rejected rejected = Rejected.first(
                 SnapshotHolds.keeps(turn, vm),
-                vm.hardware().equals(before.atNextStart().hardware()) ? null : DiskMirrors.underWay(turn, vm.id()),
+                vm.hardware().equals(before.atNextStart().hardware()) ? null : hardwareBarred(turn, before, vm),
                 PowerSchedules.check(vm),
                 CpuRequests.cores(vm, before),
-                starts ? Rejected.first(FenceRequests.held(turn, vm), SnapshotRequests.start(turn, vm)) : null,
                 Validation.vm(turn, vm, before),
+                starts ? OperationTable.refusal(turn, VmOperation.START, vm) : null,
                 TuningRequests.allocate(turn, before, vm.cpu()));
         if (rejected == null) {
             boolean same = sameDevices
@@ -123,6 +126,12 @@ final class VmRequests {
             request(turn, changed, asked.requested(), vm.requested() != before.requested());
         }
         return rejected;
+    }
+
+    private static @Nullable Rejected hardwareBarred(StepDraft turn, Vm before, Vm asked) {
+        return asked.hasPassthrough() && !before.atNextStart().hasPassthrough()
+                ? OperationTable.refusal(turn, VmOperation.ADD_DEVICE, before)
+                : OperationTable.refusalBy(turn, VmOperation.ADD_DEVICE, before, VmCondition.DISK_MIGRATING);
     }
 
     /** Clients clear a rule and a run away themselves, so those are named last. */
@@ -144,8 +153,8 @@ final class VmRequests {
                         rule.id().value());
             }
         }
-        if (turn.live(id) instanceof Placement live) {
-            return reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_RUNS, vm.name(), turn.name(live.host()));
+        if (OperationTable.refusal(turn, VmOperation.DELETE, vm) instanceof Rejected barred) {
+            return barred;
         }
         FirmwareRules.removed(turn, vm, keepsFirmware);
         if (vm.onStandby()) {
@@ -171,13 +180,9 @@ final class VmRequests {
         if (vm == null) {
             return Rejected.unknown(id);
         }
-        if (vm.requested() == RequestedState.DISABLED || vm.requested() == RequestedState.IGNORED) {
-            return reject(
-                    Rejected.Code.NOT_NOW,
-                    "vm",
-                    Refusal.REJECT_VM_IGNORED,
-                    vm.name(),
-                    vm.requested().message().asArgument());
+        if (OperationTable.refusalBy(turn, VmOperation.START, vm, VmCondition.UNMANAGED)
+                instanceof Rejected unmanaged) {
+            return unmanaged;
         }
         return setRequested(turn, new Request.SetRequestedState(id, RequestedState.STARTED));
     }
@@ -187,9 +192,11 @@ final class VmRequests {
         if (vm == null) {
             return Rejected.unknown(stop.vm());
         }
-        Rejected range = Validation.range("graceMillis", stop.graceMillis(), 0, Shutdown.LONGEST_GRACE_MILLIS);
-        if (range != null) {
-            return range;
+        if (Rejected.first(
+                        OperationTable.refusal(turn, VmOperation.STOP, vm),
+                        Validation.range("graceMillis", stop.graceMillis(), 0, Shutdown.LONGEST_GRACE_MILLIS))
+                instanceof Rejected wrong) {
+            return wrong;
         }
         boolean atOnce = stop.force() || (stop.kills() && stop.graceMillis() == 0);
         if (stop.force() && !stop.kills()) {
@@ -228,11 +235,11 @@ final class VmRequests {
         if (vm == null) {
             return Rejected.unknown(set.vm());
         }
-        if (set.state() == RequestedState.STARTED && !DeviceRequests.boots(vm.atNextStart())) {
-            return reject(Rejected.Code.NOT_NOW, "disks", Refusal.REJECT_START_NO_DISK, vm.name());
-        }
+
         Rejected unproven = set.state() == RequestedState.STARTED
-                ? Rejected.first(FenceRequests.held(turn, vm), unproven(turn, vm), SnapshotRequests.start(turn, vm))
+                ? Rejected.first(
+                        OperationTable.refusal(turn, VmOperation.START, vm.withRequested(set.state())),
+                        unproven(turn, vm))
                 : null;
         if (unproven == null) {
             request(turn, vm, set.state(), true);

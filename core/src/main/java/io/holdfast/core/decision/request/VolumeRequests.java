@@ -6,6 +6,8 @@ import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
@@ -77,7 +79,10 @@ final class VolumeRequests {
             return full(turn, volume);
         }
         Rejected unreadable = Rejected.first(
-                DiskMoves.obstacle(turn, volume), DiskMirrors.obstacle(turn, volume), copied(turn, volume));
+                DiskMoves.barred(turn, volume),
+                DiskMoves.obstacle(turn, volume),
+                DiskMirrors.obstacle(turn, volume),
+                copied(turn, volume));
         if (unreadable == null) {
             turn.change(new Change.PutVolume(asLargeAsItsDisk(turn, volume)));
         }
@@ -126,20 +131,13 @@ final class VolumeRequests {
                     Unverified.refusal(turn, copy.datastore(), copy.volume()));
         }
         for (Vm vm : turn.vms().values()) {
-            boolean writes = turn.live(vm.id()) != null || turn.recoveries.containsKey(vm.id());
-            if (writes && SharedVolumes.has(turn, vm, read)) {
-                // To stop a run that works on snapshots would leave its work half done.
-                return Rejected.first(
-                        SnapshotRequests.working(turn, vm),
-                        reject(Rejected.Code.NOT_NOW, "source", Refusal.REJECT_COPY_RUNS, copy.volume(), vm.name()));
-            }
-            // A copy's guest would see what this one may not, such as disks that are half reverted.
-            if (SharedVolumes.has(turn, vm, read) && SnapshotRequests.start(turn, vm) instanceof Rejected unfit) {
-                return unfit;
+            if (SharedVolumes.has(turn, vm, read)
+                    && OperationTable.refusal(turn, VmOperation.COPY_DISK, vm, copy.volume())
+                            instanceof Rejected barred) {
+                return barred;
             }
         }
-        return Rejected.first(
-                Unverified.refusal(turn, copy.datastore(), copy.volume()), usable(turn, source, true, false));
+        return usable(turn, source, true, false);
     }
 
     static @Nullable Rejected open(StepDraft turn, VolumeId id) {
@@ -216,9 +214,9 @@ final class VolumeRequests {
             }
         }
         for (Vm vm : turn.vms().values()) {
-            Rejected moving = has(turn, vm, identity) ? DiskMirrors.underWay(turn, vm.id()) : null;
-            if (moving != null) {
-                return moving;
+            boolean concerned = has(turn, vm, identity) && (size > volume.sizeBytes() || turn.live(vm.id()) != null);
+            if (concerned && OperationTable.refusal(turn, VmOperation.RESIZE_DISK, vm) instanceof Rejected barred) {
+                return barred;
             }
         }
         if (turn.vms().values().stream().noneMatch(vm -> has(turn, vm, identity))) {
