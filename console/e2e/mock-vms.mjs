@@ -50,6 +50,7 @@ export function answer({ path, parts, query, cluster }) {
   if (path === "/events" && query.has("vm"))
     return { items: cluster.events.filter(({ vm }) => vm === query.get("vm")).toReversed(), next: null };
   if (parts[0] !== "vms") return undefined;
+  if (parts[2] === "operations") return { items: [] };
   if (parts[2] === "policy") return pageAnswer("/clusters/lab/policy");
   if (parts[2] !== "move-targets" && parts[2] !== "start-targets") return undefined;
   const target = (index, freeGib, reason = null) => ({

@@ -6,6 +6,7 @@ import { useWords } from "../common/Words";
 import { type Action, nameOf, type Offer, offers, type Thing } from "./action";
 import { showMenu } from "./opened";
 import { useChoose } from "./useChoose";
+import { judged, useVerdicts } from "./verdicts";
 
 interface Props<T> {
   actions: readonly Action<T>[];
@@ -23,7 +24,8 @@ function menuBelow<T extends Thing>({ actions, things }: Props<T>) {
 /** For the head of a page, or above a selection: the primary actions as buttons, and a menu with all. */
 export function ActionBar<T extends Thing>(props: Props<T>) {
   const words = useWords();
-  const offered = offers(props.actions, props.things, useIdentity(), words);
+  const { judge } = useVerdicts(props.things.length === 1 ? judged(props.actions, props.things) : [], "bar");
+  const offered = offers(props.actions, props.things, useIdentity(), words, judge);
   if (offered.length === 0) return null;
   const primary = offered.filter(({ action }) => props.things.some((thing) => action.isPrimary?.(thing)));
   return (
@@ -51,7 +53,7 @@ function ActionButton<T extends Thing>({ offer }: { offer: Offer<T> }) {
     void choose(offer).finally(() => setBusy(false));
   };
   return (
-    <Tooltip title={whyNot}>
+    <Tooltip title={whyNot ?? offer.warning}>
       <Button
         data-action={action.key}
         icon={action.icon ? <span aria-hidden="true">{action.icon}</span> : undefined}

@@ -4,13 +4,17 @@ import { useWords } from "../common/Words";
 import { nameOf, offers } from "./action";
 import { type OpenMenu, openMenu } from "./opened";
 import { useChoose } from "./useChoose";
+import { judged, useVerdicts } from "./verdicts";
 
 type Items = NonNullable<MenuProps["items"]>;
 
 export default function OpenedMenu({ menu }: { menu: OpenMenu }) {
   const words = useWords();
   const choose = useChoose();
-  const offered = offers(menu.actions, menu.things, useIdentity(), words);
+  const { judge, isLoading } = useVerdicts(judged(menu.actions, menu.things), "menu");
+  const offered = offers(menu.actions, menu.things, useIdentity(), words, judge);
+  // The reasons would move the items under the pointer.
+  if (isLoading) return null;
   const total = menu.things.length;
   const close = () => {
     // A right click elsewhere may have opened the next one already.
@@ -21,7 +25,7 @@ export default function OpenedMenu({ menu }: { menu: OpenMenu }) {
   const items = offered.flatMap((offer, index): Items => {
     const { action, things, whyNot } = offer;
     const part = things.length < total ? words.t("actions.part", { number: things.length, total }) : null;
-    const note = whyNot ?? part;
+    const note = whyNot ?? [part, offer.warning].filter(Boolean).join(" · ");
     const item = {
       key: action.key,
       "data-action": action.key,

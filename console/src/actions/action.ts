@@ -28,6 +28,8 @@ export interface Action<T> {
   isShown?: (thing: T) => boolean;
   /** Disables it, with this reason. */
   whyNot?: (thing: T, words: Words) => string | null;
+  /** Of a VM: names in the manager's table of operations. It is disabled if that refuses them all. */
+  operations?: string[];
   /** An action has one of `run`, `link` and `Dialog`. `run` is called for each thing, and its outcome is shown. */
   run?: (thing: T) => Promise<unknown>;
   /** The question before `run`. */
@@ -38,12 +40,18 @@ export interface Action<T> {
 
 export const nameOf = (thing: Thing) => thing.displayName || thing.name;
 
+export interface Verdict {
+  whyNot?: string;
+  warning?: string;
+}
+
 export interface Offer<T> {
   action: Action<T>;
   /** Those of the selection that it would act on. */
   things: readonly T[];
   /** Why there are none. */
   whyNot: string | null;
+  warning?: string;
 }
 
 /** What this person is offered for these things. */
@@ -52,14 +60,17 @@ export function offers<T extends Thing>(
   things: readonly T[],
   who: Identity | null | undefined,
   words: Words,
+  judge?: (thing: T, ...operations: string[]) => Verdict,
 ): Offer<T>[] {
   return actions.flatMap((action) => {
     if (things.length > 1 && !action.isForMany) return [];
     const { role, scope, place = (thing: T) => placeOf(thing, scope), isShown, whyNot } = action;
     const shown = things.filter((thing) => (isShown?.(thing) ?? true) && (!role || may(who, role, place(thing))));
     if (shown.length === 0) return [];
-    const reasons = shown.map((thing) => whyNot?.(thing, words) ?? null);
+    const verdict = (thing: T) => judge?.(thing, ...(action.operations ?? []));
+    const reasons = shown.map((thing) => whyNot?.(thing, words) ?? verdict(thing)?.whyNot ?? null);
     const ready = shown.filter((_, index) => reasons[index] === null);
-    return [{ action, things: ready, whyNot: ready.length ? null : (reasons[0] ?? null) }];
+    const warning = ready.map((thing) => verdict(thing)?.warning).find(Boolean);
+    return [{ action, things: ready, warning, whyNot: ready.length ? null : (reasons[0] ?? null) }];
   });
 }

@@ -42,6 +42,29 @@ describe("actions", () => {
     expect(run.mock.calls.map(([{ name }]) => name)).toEqual(["a", "c"]);
   });
 
+  it("show what the manager's table refuses, and what would end other work", async () => {
+    const condition = { code: "in-backup", text: { en: "It is being backed up", zh: "它正在备份" } };
+    const items = [
+      { operation: "snapshot", verdict: "refused", condition },
+      { operation: "live-migration", verdict: "refused", condition },
+      { operation: "cold-migration", verdict: "ends-work", condition },
+    ];
+    vi.stubGlobal("fetch", async () => Response.json({ items }));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const actions = [
+      action("Snapshot", { operations: ["snapshot"] }),
+      action("Migrate", { operations: ["live-migration", "cold-migration"] }),
+    ];
+    await show(<Row actions={actions} things={[vm("a")]} />);
+    fireEvent.contextMenu(screen.getByText("row"));
+    const shown = await screen.findAllByRole("menuitem");
+    expect(shown.map((item) => [item.textContent, item.getAttribute("aria-disabled")])).toEqual([
+      ["SnapshotIt is being backed up", "true"],
+      ["MigrateIt is being backed up. This action ends that work", "false"],
+    ]);
+    fireEvent.click(shown[1] as HTMLElement);
+  });
+
   it("do nothing before the question is answered, and tell of no answer in the person's language", async () => {
     vi.stubGlobal("fetch", async () => Promise.reject(new TypeError("Failed to fetch")));
     onTestFinished(() => void vi.unstubAllGlobals());

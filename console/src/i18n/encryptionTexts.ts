@@ -5,7 +5,6 @@ export const encryptionEn = {
   none: "Not encrypted",
   partial: "Partly encrypted",
   full: "Encrypted",
-  noMemory: "The memory of an encrypted VM can't be saved.",
   encrypt: "Encrypt",
   encryptAsk: "Encrypt {{name}}?",
   encryptMeans:
@@ -20,7 +19,6 @@ export const encryptionZh: typeof encryptionEn = {
   none: "未加密",
   partial: "部分加密",
   full: "已加密",
-  noMemory: "无法保存加密虚拟机的内存。",
   encrypt: "加密",
   encryptAsk: "加密 {{name}}？",
   encryptMeans:

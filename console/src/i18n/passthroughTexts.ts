@@ -28,7 +28,6 @@ export const passthroughEn = {
   removeMeans: "A running guest keeps the device until it is shut down.",
   atStart: "Assigned at the next start",
   leaves: "Removed at the next start",
-  noMemory: "The memory of a VM with a passthrough device can't be saved.",
   onlyCold: "A VM with a passthrough device has no live migration.",
 };
 
@@ -61,6 +60,5 @@ export const passthroughZh: typeof passthroughEn = {
   removeMeans: "运行中的客户机会保留该设备，直到关机。",
   atStart: "下次启动时分配",
   leaves: "下次启动时移除",
-  noMemory: "无法保存带直通设备的虚拟机的内存。",
   onlyCold: "带直通设备的虚拟机不能热迁移。",
 };

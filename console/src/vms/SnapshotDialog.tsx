@@ -1,11 +1,11 @@
 import { Checkbox, Form, Input } from "antd";
+import { useVerdicts } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
 import { DisplayNameField } from "./DisplayNameField";
 import { MemoryPause } from "./MemoryPause";
-import { againstSavedMemory } from "./restrictions";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
 interface Labels {
@@ -29,7 +29,9 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
   const words = useWords();
   const formats = useFormats();
   const runs = props.things.some(({ state }) => state === "running");
-  const noMemory = props.things.map(againstSavedMemory).find(Boolean);
+  const running = props.things.filter(({ state }) => state === "running");
+  const { judge } = useVerdicts(running, "dialog");
+  const noMemory = running.map((vm) => judge(vm, "memory-snapshot").whyNot).find(Boolean);
   return (
     <VmDialog<Vm, Labels & { memory?: boolean }>
       {...props}
@@ -46,7 +48,7 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
       <Form.Item
         name="memory"
         valuePropName="checked"
-        extra={words.t(noMemory ?? (runs ? "suspend.includeMeans" : "suspend.includeOff"))}
+        extra={noMemory ?? words.t(runs ? "suspend.includeMeans" : "suspend.includeOff")}
       >
         <Checkbox disabled={!runs || !!noMemory}>{words.t("suspend.include")}</Checkbox>
       </Form.Item>

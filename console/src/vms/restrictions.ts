@@ -6,9 +6,3 @@ export function againstLiveMigration(vm: Vm): string | undefined {
   if (vm.sharesDisks) return "sharedDisk.onlyCold";
   return vm.hasPassthrough ? "passthrough.onlyCold" : undefined;
 }
-
-export function againstSavedMemory(vm: Vm): string | undefined {
-  if (vm.encryption) return "encryption.noMemory";
-  if (vm.sharesDisks) return "sharedDisk.notWith";
-  return vm.hasPassthrough ? "passthrough.noMemory" : undefined;
-}

@@ -31,7 +31,7 @@ import type { Vm } from "../model/types";
 import { bulkActions } from "./bulkActions";
 import { MemoryPause } from "./MemoryPause";
 import { warned } from "./reserveWarning";
-import { againstLiveMigration, againstSavedMemory } from "./restrictions";
+import { againstLiveMigration } from "./restrictions";
 import { mayChange, mayPlace, mayUse } from "./rights";
 
 const namesShown = 10;
@@ -47,9 +47,6 @@ const named = (key: string, texts = "vmAction") => ({ key, label: (words: Words)
 
 const needs = (fits: (vm: Vm) => boolean, why: string) => (vm: Vm, words: Words) =>
   fits(vm) ? null : words.t(`vmAction.${why}`);
-
-/** Nothing holds the other writers of a shared disk still for a copy. */
-const unshared = (vm: Vm, words: Words) => (vm.sharesDisks ? words.t("sharedDisk.notWith") : null);
 
 const asks =
   (key: string, texts = "vmAction") =>
@@ -85,6 +82,7 @@ async function fence(vm: Vm) {
 export const powerActions: Action<Vm>[] = [
   {
     ...named("start"),
+    operations: ["start"],
     icon: <PlayCircleOutlined />,
     group: "power",
     isPrimary: isOff,
@@ -96,6 +94,7 @@ export const powerActions: Action<Vm>[] = [
   },
   {
     ...named("resume", "suspend"),
+    operations: ["start"],
     icon: <PlayCircleOutlined />,
     group: "power",
     isPrimary: isOff,
@@ -105,6 +104,7 @@ export const powerActions: Action<Vm>[] = [
   },
   {
     key: "startOn",
+    operations: ["start"],
     label: (words) => words.t("vmStartOn.label"),
     icon: <PlaySquareOutlined />,
     group: "power",
@@ -115,6 +115,7 @@ export const powerActions: Action<Vm>[] = [
   },
   {
     key: "restart",
+    operations: ["restart"],
     label: (words) => words.t("vmRestart.label"),
     icon: <SyncOutlined />,
     group: "power",
@@ -125,6 +126,7 @@ export const powerActions: Action<Vm>[] = [
   },
   {
     ...named("shutDown"),
+    operations: ["stop"],
     icon: <PoweroffOutlined />,
     group: "power",
     isPrimary: (vm) => !isOff(vm) && vm.state !== "stopping",
@@ -136,6 +138,7 @@ export const powerActions: Action<Vm>[] = [
   },
   {
     ...named("powerOff"),
+    operations: ["stop"],
     icon: <ThunderboltOutlined />,
     group: "power",
     isPrimary: (vm) => vm.state === "stopping",
@@ -148,6 +151,7 @@ export const powerActions: Action<Vm>[] = [
   },
   {
     ...named("reset"),
+    operations: ["reset"],
     icon: <ReloadOutlined />,
     group: "power",
     isDanger: true,
@@ -161,11 +165,11 @@ export const powerActions: Action<Vm>[] = [
 
 export const backUp: Action<Vm> = {
   ...named("backUp"),
+  operations: ["backup"],
   icon: <CloudUploadOutlined />,
   group: "keep",
   isForMany: true,
   isShown: (vm) => !vm.isReplica && may(currentIdentity(), "operator"),
-  whyNot: unshared,
   Dialog: lazy(async () => ({ default: (await import("./BackUpDialog")).BackUpDialog })),
 };
 
@@ -174,14 +178,12 @@ export const vmActions: Action<Vm>[] = [
   ...powerActions,
   {
     ...named("suspend", "suspend"),
+    operations: ["suspend"],
     icon: <PauseCircleOutlined />,
     group: "power",
     isForMany: true,
     isShown: mayUse,
-    whyNot: (vm, words) => {
-      const why = againstSavedMemory(vm);
-      return why ? words.t(why) : needs(isRunning, "notRunning")(vm, words);
-    },
+    whyNot: needs(isRunning, "notRunning"),
     ask: (vms, words) => {
       const { title, consequences } = asks("suspend", "suspend")(vms, words);
       return {
@@ -244,6 +246,7 @@ export const vmActions: Action<Vm>[] = [
   },
   {
     ...named("move"),
+    operations: ["live-migration", "cold-migration"],
     icon: <SwapOutlined />,
     group: "move",
     isPrimary: (vm) => isRunning(vm) && !againstLiveMigration(vm),
@@ -254,42 +257,44 @@ export const vmActions: Action<Vm>[] = [
   },
   {
     ...named("snapshot"),
+    operations: ["snapshot"],
     icon: <CameraOutlined />,
     group: "keep",
     isPrimary: (vm) => !vm.sharesDisks,
     isForMany: true,
     isShown: mayUse,
-    whyNot: unshared,
     Dialog: lazy(async () => ({ default: (await import("./SnapshotDialog")).SnapshotDialog })),
   },
   backUp,
   {
     ...named("clone"),
+    operations: ["clone"],
     icon: <CopyOutlined />,
     group: "keep",
     isShown: mayChange,
-    whyNot: unshared,
     Dialog: lazy(async () => ({ default: (await import("./CloneVm")).CloneDialog })),
   },
   {
     ...named("template"),
+    operations: ["template"],
     icon: <FileAddOutlined />,
     group: "keep",
     isShown: mayPlace,
-    whyNot: (vm, words) =>
-      unshared(vm, words) ?? needs(isOff, "mustBeOff")(vm, words) ?? (vm.disks ? null : words.t("vmAction.noDisk")),
+    whyNot: (vm, words) => needs(isOff, "mustBeOff")(vm, words) ?? (vm.disks ? null : words.t("vmAction.noDisk")),
     Dialog: lazy(async () => ({ default: (await import("./CloneVm")).TemplateDialog })),
   },
   {
     ...named("export"),
+    operations: ["ova-export"],
     icon: <DownloadOutlined />,
     group: "keep",
     isShown: mayPlace,
-    whyNot: (vm, words) => unshared(vm, words) ?? needs(isOff, "mustBeOff")(vm, words),
+    whyNot: needs(isOff, "mustBeOff"),
     Dialog: lazy(async () => ({ default: (await import("./ExportDialog")).ExportDialog })),
   },
   {
     ...named("encrypt", "encryption"),
+    operations: ["encrypt"],
     icon: <LockOutlined />,
     group: "keep",
     isForMany: true,
@@ -309,6 +314,7 @@ export const vmActions: Action<Vm>[] = [
   ...bulkActions,
   {
     ...named("delete"),
+    operations: ["delete"],
     icon: <DeleteOutlined />,
     group: "delete",
     isDanger: true,
