@@ -366,6 +366,8 @@ final class SiteWalk {
         }
         if (said.contains("recovery-plan remove-vm")) {
             takeOut(other(desk), vm);
+        } else if (said.contains("force the removal") && desks.size() == 1) {
+            desk.ask("DELETE", PLAN + "?force=true", "");
         } else if (said.contains("cancel")) {
             desk.cancelTasks();
         } else if (said.contains("holdfast vm accept")) {

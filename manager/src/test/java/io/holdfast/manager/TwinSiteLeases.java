@@ -21,6 +21,9 @@ final class TwinSiteLeases {
     /** Is merged into what each host says. */
     volatile SiteLeaseStatus trouble = SiteLeaseStatus.getDefaultInstance();
 
+    /** No order arrives. */
+    volatile boolean deaf;
+
     private final Map<TwinRuns, Map<String, SiteLeaseOrder>> held = new HashMap<>();
     private final Map<String, SiteLeaseRule> grants = new ConcurrentHashMap<>();
     private volatile boolean expire;
@@ -33,7 +36,8 @@ final class TwinSiteLeases {
         return grants.getOrDefault(name(order), SiteLeaseRule.NONE);
     }
 
-    synchronized List<SiteLeaseStatus> take(List<SiteLeaseOrder> told, TwinRuns host, long nanos) {
+    synchronized List<SiteLeaseStatus> take(List<SiteLeaseOrder> sent, TwinRuns host, long nanos) {
+        List<SiteLeaseOrder> told = deaf ? List.of() : sent;
         Map<String, SiteLeaseOrder> leases = held.computeIfAbsent(host, _ -> new HashMap<>());
         leases.replaceAll((_, order) ->
                 order.toBuilder().clearVmIds().addAllVmIds(guests(order, host)).build());

@@ -206,6 +206,35 @@ class WitnessedPlanTest {
     }
 
     @Test
+    void aVmThatLeavesItsPlanJustBeforeAFailoverLosesItsLease() {
+        guard();
+        String leaver = sites.runningVm(a);
+        a.must(
+                "PUT",
+                "/recovery-plans/" + plan,
+                "{'site': 'b', 'witness': true, 'groups': [{'vms': ['%s', '%s']}]}".formatted(plan, leaver));
+        sites.awaitRpo(plan);
+        a.until("its lease", () -> lease().getVmIdsCount() == 2);
+        hosts.leases.deaf = true;
+        set(true);
+        a.until(
+                "its leaving",
+                () -> a.get("/vms/" + leaver).path("recoveryPlan").asText("").isEmpty());
+        sites.cutLink(true);
+        b.finish(
+                "POST",
+                "/recovery-plans/" + plan + "/actions/failover",
+                "{'withoutProof': true, 'confirm': '" + plan + "'}");
+        sites.cutLink(false);
+        sites.assertRunsOnlyAt(b, plan);
+
+        hosts.leases.deaf = false;
+
+        a.until("the release", () -> lease().getVmIdsCount() == 0);
+        assertThat(a.state(leaver)).isEqualTo("running");
+    }
+
+    @Test
     void aForgottenLeaseHasAnAlarmAndKeepsItsWitnessUntilItIsThawed() throws Exception {
         guard();
         String id = lease().getPlan();

@@ -165,7 +165,7 @@ record PeerExchange(Sites sites, PeerLine line, PlanRuns runs, Predicate<String>
                 if (vm.replica() == null
                         && lineages.contains(Lineage.of(vm))
                         && !(state.cluster().id().equals(peer.cluster())
-                                && sites.recoveredFrom(vm, plan.id(), primary.getHome()))) {
+                                && sites.hasLeft(vm, plan.id(), primary.getHome()))) {
                     throw SiteText.TWIN.refusal(vm.name());
                 }
             }

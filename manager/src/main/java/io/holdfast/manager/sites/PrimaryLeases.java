@@ -2,6 +2,7 @@ package io.holdfast.manager.sites;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
@@ -20,6 +21,7 @@ import io.holdfast.protocol.peersite.PlanWord;
 import io.holdfast.protocol.site.Pledge;
 import io.holdfast.protocol.site.Question;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -219,7 +221,31 @@ final class PrimaryLeases {
                                         .isEmpty());
     }
 
-    /** A home that has moved gets no order, so what still lives of it stays guarded. */
+    /**
+     * A VM may leave its plan just before the home moves. Nobody renews that home's lease afterwards, so its guest
+     * would freeze for good. The standby has dropped it first, and has not started it.
+     */
+    private boolean guardsOnlyLeavers(State state, HostId host, SiteLeaseStatus held) {
+        if (!HomeGuard.mayTell(state)
+                || (sites.plan(held.getPlan()) instanceof Plan plan
+                        && plan.home().number() <= held.getHome())) {
+            return false;
+        }
+        Set<String> leavers = new HashSet<>();
+        for (VmId id : state.liveOn(host)) {
+            if (state.vms().get(id) instanceof Vm vm && state.guestPlacement(id) != null) {
+                if (vm.onStandby()) {
+                    return false;
+                }
+                if (sites.hasLeft(vm, held.getPlan(), held.getHome())) {
+                    leavers.add(id.value());
+                }
+            }
+        }
+        return !leavers.isEmpty() && leavers.containsAll(held.getFrozenVmIdsList());
+    }
+
+    /** A home that has moved gets no order while a guest of its members lives, so that one stays guarded. */
     Collection<SiteLeaseOrder> orders(State state, HostId host, List<Plan> plans) {
         Map<String, SiteLeaseOrder> orders = new TreeMap<>();
         statuses(host).forEach(held -> {
@@ -228,6 +254,14 @@ final class PrimaryLeases {
                     && pledge.home() == held.getHome()
                     && pledge.edition() != held.getEdition()) {
                 orders.put(held.getPlan(), order(held.getPlan(), pledge).build());
+            } else if (held.getEdition() == 0 && guardsOnlyLeavers(state, host, held)) {
+                orders.put(
+                        held.getPlan() + "/" + held.getHome(),
+                        SiteLeaseOrder.newBuilder()
+                                .setPlan(held.getPlan())
+                                .setHome(held.getHome())
+                                .setEdition(sites.frame().wallMillis())
+                                .build());
             }
         });
         for (Plan plan : plans) {

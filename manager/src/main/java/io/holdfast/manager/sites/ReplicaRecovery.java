@@ -130,7 +130,10 @@ final class ReplicaRecovery {
                 throw SiteText.BUSY.refusal(home.name());
             }
             if (home.here()) {
-                throw SiteText.REPEAT_FAILOVER.refusal(vm.name(), peer(sites, vm));
+                throw sites.plan(home.plan()) instanceof Plan plan
+                                && plan.leavers().contains(vm)
+                        ? SiteText.LEAVING.refusal(vm.name(), plan.name(), plan.peer())
+                        : SiteText.REPEAT_FAILOVER.refusal(vm.name(), peer(sites, vm));
             }
         }
         if (state.vms().values().stream().anyMatch(other -> other.name().equalsIgnoreCase(order.newName()))) {

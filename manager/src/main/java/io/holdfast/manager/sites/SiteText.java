@@ -161,6 +161,9 @@ enum SiteText {
     REPEAT_FAILOVER(
             "{0} has not started at this site. Repeat the failover. Or take it out of the plan, and recover it at {1} with holdfast replica recover.",
             "{0} 未能在本站点启动。请重新执行故障切换；或将其移出计划，然后在 {1} 用 holdfast replica recover 恢复它。"),
+    LEAVING(
+            "{0} is being taken out of the plan {1}, which waits for {2}. If that site is lost for good, force the removal of the plan, and then recover the VM here.",
+            "正在将 {0} 移出计划 {1}，需等待 {2} 应答。如果该站点已永久丢失，请强制移除该计划，然后在本站点恢复此虚拟机。"),
     OWN_PLAN(
             "The plan {1} can still start {0}. Take it out there: holdfast recovery-plan remove-vm {1} {0}",
             "计划 {1} 仍可启动 {0}。请在该站点将其移出：holdfast recovery-plan remove-vm {1} {0}"),

@@ -115,10 +115,11 @@ record Sites(
         return entry.vm() == null
                 && !plan.home().here()
                 && Lineage.member(entry.lineage(), plan.state().vms().values()).orElse(null) instanceof Vm vm
-                && recoveredFrom(vm, plan.id(), plan.home().number());
+                && hasLeft(vm, plan.id(), plan.home().number());
     }
 
-    boolean recoveredFrom(Vm vm, String plan, long home) {
+    /** Whether it has left this plan under this home, and is no replica now. */
+    boolean hasLeft(Vm vm, String plan, long home) {
         return !vm.onStandby()
                 && left(vm) instanceof ReplicaPoints.Left left
                 && left.plan().equals(plan)
