@@ -100,21 +100,18 @@ it("an encrypted VM is exported only after a tick, which asks for its decryption
   expect(await address()).toMatch(/\?decrypt=true$/);
 });
 
-it("a VM with a shared disk is offered no copy", async () => {
+it.each([
+  ["snapshot", "snapshot"],
+  ["suspend", "suspend"],
+  ["backup", "backUp"],
+  ["clone", "clone"],
+])("a refused %s disables its button, and no other", async (operation, button) => {
+  const condition = { code: "shared-disk", text: { en: "It has a shared disk", zh: "它有共享磁盘" } };
+  vi.stubGlobal("fetch", async () => Response.json({ items: [{ operation, verdict: "refused", condition }] }));
   signIn("operator");
-  const member = adaptVm({ ...apiVm("db1", "host1"), disks: [{ sharing: "multi-writer" } as Schemas["Disk"]] });
-  await show(<ActionBar actions={asButtons} things={[member]} />);
-  for (const key of ["snapshot", "suspend", "backUp", "clone"])
-    expect(document.querySelector<HTMLButtonElement>(`[data-action="${key}"]`)?.disabled, key).toBe(true);
-});
-
-it("a VM with a passthrough device is offered a snapshot, but no suspend", async () => {
-  signIn("operator");
-  await show(
-    <ActionBar actions={asButtons} things={[adaptVm(apiVm("cad", "host1", { devices: [{ label: "gpu" }] }))]} />,
-  );
+  await show(<ActionBar actions={asButtons} things={[web1]} />);
   const isDisabled = (key: string) => document.querySelector<HTMLButtonElement>(`[data-action="${key}"]`)?.disabled;
-  expect(["snapshot", "suspend"].map(isDisabled)).toEqual([false, true]);
+  await waitFor(() => expect(["snapshot", "suspend", "backUp", "clone"].filter(isDisabled)).toEqual([button]));
 });
 
 const large = { ...web1, memoryBytes: 64 * 2 ** 30 };
