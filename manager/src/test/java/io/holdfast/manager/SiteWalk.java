@@ -35,6 +35,8 @@ final class SiteWalk {
     /** A person has vouched for the other site without looking, or has restored a database. */
     private boolean vouched;
 
+    private int cancellations;
+
     SiteWalk(TwoSites sites, SiteWalkWitness witness, long seed, List<String> log) {
         this.witness = witness;
         this.sites = sites;
@@ -310,6 +312,9 @@ final class SiteWalk {
                 && desk.outcome(desk.confirmed("failover", "")).contains("without a proof")) {
             desk.outcome(desk.confirmed("failover", WITHOUT_PROOF));
         }
+        if (alarms.contains("If that lasts, remove it here")) {
+            desk.ask("DELETE", PLAN, "");
+        }
         if (alarms.contains("alarm-home-unconfirmed") && desks.size() == 1) {
             desk.confirmed("confirm-home", "");
         }
@@ -365,11 +370,14 @@ final class SiteWalk {
             return desk.outcome(desk.onVm(vm, "recover", "{'start': true}"));
         }
         if (said.contains("recovery-plan remove-vm")) {
-            takeOut(other(desk), vm);
+            takeOut(desk.plan().path("role").asText().equals("primary") ? desk : other(desk), vm);
         } else if (said.contains("force the removal") && desks.size() == 1) {
             desk.ask("DELETE", PLAN + "?force=true", "");
         } else if (said.contains("cancel")) {
             desk.cancelTasks();
+            if (said.contains("remove the plan by force") && desks.size() == 1 && ++cancellations > vms.size()) {
+                desk.ask("DELETE", PLAN + "?force=true", "");
+            }
         } else if (said.contains("holdfast vm accept")) {
             desk.onVm(vm, "accept", "");
         }

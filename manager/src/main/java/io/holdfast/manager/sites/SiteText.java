@@ -68,8 +68,8 @@ enum SiteText {
             "The plan {0} works on replicas. Use the actions test-failover and failover.",
             "计划 {0} 基于容灾副本。请使用 test-failover 和 failover 操作。"),
     BUSY(
-            "A test failover, switch-over or failover of {0} is under way. Wait for its task, or cancel it.",
-            "{0} 正在执行。请等待其任务结束，或取消该任务。"),
+            "A test failover, switch-over or failover of {0} is under way. Wait for its task, or cancel it. If it can't be cancelled and the peer site is lost for good, remove the plan by force.",
+            "{0} 正在执行。请等待其任务结束，或取消该任务。如果无法取消且对端站点已永久丢失，请强制移除该计划。"),
     ENDING(
             "The plan {0} is being removed, and waits for {1}. If that site is lost for good, force the removal.",
             "计划 {0} 正在移除，正在等待 {1}。如果该站点已永久丢失，请强制移除。"),
@@ -165,8 +165,8 @@ enum SiteText {
             "{0} is being taken out of the plan {1}, which waits for {2}. If that site is lost for good, force the removal of the plan, and then recover the VM here.",
             "正在将 {0} 移出计划 {1}，需等待 {2} 应答。如果该站点已永久丢失，请强制移除该计划，然后在本站点恢复此虚拟机。"),
     OWN_PLAN(
-            "The plan {1} can still start {0}. Take it out there: holdfast recovery-plan remove-vm {1} {0}",
-            "计划 {1} 仍可启动 {0}。请在该站点将其移出：holdfast recovery-plan remove-vm {1} {0}"),
+            "The plan {1} can still start {0}. Take it out at the plan's primary site: holdfast recovery-plan remove-vm {1} {0}",
+            "计划 {1} 仍可启动 {0}。请在该计划的主站点将其移出：holdfast recovery-plan remove-vm {1} {0}"),
     CAN_START(
             "{0} exists, and could start. Recover the replica as a new VM with --as NAME. To replace it, make sure that it stays off and add --without-proof, or delete it.",
             "{0} 仍然存在，并且可能启动。请用 --as NAME 将容灾副本恢复为新虚拟机。如要取代它，请确保它不会再启动并加上 --without-proof，或将其删除。"),
