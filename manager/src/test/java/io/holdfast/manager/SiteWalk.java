@@ -272,7 +272,9 @@ final class SiteWalk {
                     whole.stream().filter(vm -> running(vm).size() != 1).toList();
             assertThat(round < ROUNDS_OF_ADVICE || wrong.isEmpty())
                     .as(() -> wrong + " run at no site, or at both: "
-                            + desks.stream().map(SiteWalkDesk::alarms).toList())
+                            + desks.stream()
+                                    .map(desk -> desk.alarms() + desk.steps())
+                                    .toList())
                     .isTrue();
             calm = wrong.isEmpty() ? calm + 1 : 0;
             wrong.stream().filter(vm -> running(vm).isEmpty()).forEach(this::start);
@@ -305,7 +307,7 @@ final class SiteWalk {
         adoptIfRestored(desk);
         String alarms = desk.alarms();
 
-        if (alarms.contains("HA is paused in this cluster; resume it")) {
+        if ((alarms + desk.steps()).contains("HA is paused in this cluster; resume it")) {
             desk.ask("PATCH", "/clusters/default", "{'haMode': 'active'}");
         }
         if (alarms.contains("Fail over here")

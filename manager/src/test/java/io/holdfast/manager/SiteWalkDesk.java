@@ -139,6 +139,17 @@ final class SiteWalkDesk {
                 .toString();
     }
 
+    /** What the tasks that are under way say. */
+    String steps() {
+        return world.get("/tasks")
+                .path("items")
+                .valueStream()
+                .filter(task -> !task.hasNonNull("endedAt"))
+                .map(task -> task.findValuesAsText("en"))
+                .toList()
+                .toString();
+    }
+
     void cancelTasks() {
         world.get("/tasks")
                 .path("items")
