@@ -18,10 +18,10 @@ public record Judgement(
     /** A later one outweighs an earlier one. */
     public enum Outcome {
         ALLOWED,
-        /** It is accepted, and goes on when the condition has passed. */
-        WAITS,
         /** The disk or snapshot that the request names decides. */
         DEPENDS,
+        /** It is accepted, and goes on when the condition has passed. */
+        WAITS,
         /** It is accepted, and the work that is under way fails. */
         ENDS_WORK,
         REFUSED
