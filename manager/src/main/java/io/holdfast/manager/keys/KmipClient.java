@@ -113,6 +113,15 @@ final class KmipClient {
     @SuppressWarnings("ArrayRecordComponent") // As above.
     private record Answer(byte @Nullable [] key, KeyState state, String fault, Instant certificateEnd) {}
 
+    /** The server has answered, and says no. */
+    private static final class Refusal extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Refusal(String message) {
+            super(message);
+        }
+    }
+
     private interface Talk<T> {
         T over(SSLSocket socket) throws IOException;
     }
@@ -220,14 +229,17 @@ final class KmipClient {
             throw new IOException("it answers with another attribute");
         }
         int state = attribute.at(ATTRIBUTE_VALUE).asNumber();
-        if (state == DEACTIVATED && !hasRevocationReason(socket, identifier)) {
+        if (state == DEACTIVATED && !mayBeRevoked(socket, identifier)) {
             return KeyState.EXPIRED;
         }
         return state >= DEACTIVATED && state <= DESTROYED_COMPROMISED ? KeyState.REVOKED : KeyState.VALID;
     }
 
-    /** A key is deactivated both at its scheduled end and by a person, who must give a reason. */
-    private boolean hasRevocationReason(Socket socket, String identifier) {
+    /**
+     * A key is deactivated both at its scheduled end and by a person, who must give a reason. Without an answer, the
+     * key counts as revoked until the next look.
+     */
+    private boolean mayBeRevoked(Socket socket, String identifier) {
         try {
             return ask(
                             socket,
@@ -237,8 +249,10 @@ final class KmipClient {
                     .at(RESPONSE_PAYLOAD)
                     .find(ATTRIBUTE)
                     .isPresent();
-        } catch (IOException unset) {
+        } catch (Refusal unset) {
             return false; // Some servers refuse the question for an attribute that the key lacks.
+        } catch (IOException unanswered) {
+            return true;
         }
     }
 
@@ -280,7 +294,7 @@ final class KmipClient {
         Ttlv answer = Ttlv.read(socket.getInputStream()).at(BATCH_ITEM);
         if (answer.at(RESULT_STATUS).asNumber() != SUCCESS) {
             String said = answer.find(RESULT_MESSAGE).map(Ttlv::asText).orElse("no reason");
-            throw new IOException("it refuses (%.200s)".formatted(said.replaceAll("\\p{Cntrl}", " ")));
+            throw new Refusal("it refuses (%.200s)".formatted(said.replaceAll("\\p{Cntrl}", " ")));
         }
         return answer;
     }

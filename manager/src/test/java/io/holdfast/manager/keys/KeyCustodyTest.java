@@ -231,6 +231,24 @@ class KeyCustodyTest {
     }
 
     @Test
+    void deactivatedKeyUnlocksNothingUntilTheServerHasToldWhy(@TempDir Path directory) throws Exception {
+        try (PlayedKeyServer server = new PlayedKeyServer(directory)) {
+            ready().custody.useServer(login(server, server.address()));
+            server.firstState = 3;
+            server.dropsTheReason = true;
+            Node restarted = start();
+            assertThat(restarted.custody.askServer(settings(restarted)).revoked())
+                    .isTrue();
+            assertThat(restarted.custody.locked()).isTrue();
+
+            server.dropsTheReason = false;
+            assertThat(restarted.custody.askServer(settings(restarted)).expired())
+                    .isTrue();
+            assertThat(restarted.custody.locked()).isFalse();
+        }
+    }
+
+    @Test
     void serverThatDemandsALoginGetsIt(@TempDir Path directory) throws Exception {
         try (PlayedKeyServer server = new PlayedKeyServer(directory)) {
             server.credential = "holdfast:sésame";

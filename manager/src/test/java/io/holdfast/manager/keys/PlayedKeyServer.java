@@ -34,6 +34,9 @@ public final class PlayedKeyServer implements AutoCloseable {
     /** A person has deactivated the first key, and given a reason. */
     volatile boolean revocationReason;
 
+    /** It hangs up when it is asked for that reason. */
+    volatile boolean dropsTheReason;
+
     /** It demands this, as USER:PASSWORD; empty: no login. */
     volatile String credential = "";
 
@@ -132,6 +135,9 @@ public final class PlayedKeyServer implements AutoCloseable {
             return structure(0x7c, Ttlv.text(0x94, String.valueOf(keys.size() - 1)));
         }
         if (item.at(0x5c).asNumber() == 0x0b && !item.at(0x79, 0x0a).asText().equals("State")) {
+            if (dropsTheReason) {
+                throw new IOException("the connection breaks");
+            }
             return revocationReason
                     ? structure(0x7c, structure(0x08, Ttlv.text(0x0a, "Revocation Reason")))
                     : structure(0x7c);
