@@ -372,7 +372,7 @@ public final class RestartPlanning {
         }
         // One that is tied to no VM of the plan stays, and still counts for its other rules.
         givingWay.stream()
-                .filter(vm -> vms.stream().map(PlanVm::id).anyMatch(VmGroups.boundTogether(turn, vm)::contains))
+                .filter(vm -> tied(turn, vm, vms.stream().map(PlanVm::id)))
                 .forEach(running::remove);
         return new PlanProblem(
                 hosts, vms, running, turn.rules().values(), turn.settings().score());
@@ -486,7 +486,10 @@ public final class RestartPlanning {
                 boolean lost = ParkedRuns.lockedOut(turn, turn.liveHere(vm.id(), from));
                 if (lost || recovery.leaving() || recovery.preferredHost() != null) {
                     demands.put(vm.id(), away);
-                } else if (vm.priority().compareTo(lowest) < 0 && !(from.equals(except) && tied(turn, vm, vms))) {
+                } else if (vm.priority().compareTo(lowest) < 0
+                        // A partner is no rival: until it may leave too, the rule holds these VMs where it runs.
+                        && !(from.equals(except)
+                                && tied(turn, vm.id(), vms.stream().map(Vm::id)))) {
                     rivals.add(away);
                 }
             }
@@ -522,9 +525,8 @@ public final class RestartPlanning {
         return new Plan(placed, refused, List.of());
     }
 
-    /** Such a partner is no rival: until it may leave too, the rule holds these VMs where it runs. */
-    private static boolean tied(StepDraft turn, Vm partner, List<Vm> vms) {
-        return vms.stream().map(Vm::id).anyMatch(VmGroups.boundTogether(turn, partner.id())::contains);
+    private static boolean tied(StepDraft turn, VmId vm, Stream<VmId> others) {
+        return others.anyMatch(VmGroups.boundTogether(turn, vm)::contains);
     }
 
     /** The room that a live move holds is this VM's own, though no plan sees it as free. Null: it has none. */
