@@ -18,7 +18,11 @@ public final class VmLocks {
         SNAPSHOTS,
         PULL_BACKUP,
         MIRROR,
-        BLOCK_PULL
+        BLOCK_PULL,
+        /** The guest gets or loses a device. */
+        DEVICES,
+        /** A thin volume is extended. */
+        EXTENSION
     }
 
     /** Closed by the thread that has taken it. */

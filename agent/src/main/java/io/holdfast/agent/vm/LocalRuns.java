@@ -21,8 +21,6 @@ import java.util.function.UnaryOperator;
  */
 public final class LocalRuns {
     private final ConcurrentMap<String, LocalRun> byVm = new ConcurrentHashMap<>();
-    private final Map<String, Object> extensions = new ConcurrentHashMap<>();
-    private final Map<String, Object> plugs = new ConcurrentHashMap<>();
     private final Map<String, Boolean> diskLimits = new ConcurrentHashMap<>();
     private final AtomicLong deviceChanges = new AtomicLong();
     private final Map<String, Long> leasedNanos = new ConcurrentHashMap<>();
@@ -114,16 +112,6 @@ public final class LocalRuns {
 
     public VmLocks locks() {
         return locks;
-    }
-
-    /** The lock that is held while a thin volume of this VM is extended. */
-    public Object extending(String vmId) {
-        return extensions.computeIfAbsent(vmId, _ -> new Object());
-    }
-
-    /** The lock that is held while the guest of this VM gets or loses a device. */
-    public Object plugging(String vmId) {
-        return plugs.computeIfAbsent(vmId, _ -> new Object());
     }
 
     /** The run of this VM is getting a lease for a disk that moves, or is hot-added. */

@@ -66,7 +66,7 @@ class MoveBesideUnplugTest {
                 task -> Thread.ofPlatform().start(task));
         assertThat(asked.await(10, TimeUnit.SECONDS)).isTrue();
         Thread move = Thread.ofPlatform().start(() -> source.migrate(migrate));
-        await().until(() -> move.getState() == Thread.State.BLOCKED || !move.isAlive());
+        await().until(() -> move.getState() == Thread.State.WAITING || !move.isAlive());
         hasCard = false;
         move.join();
 

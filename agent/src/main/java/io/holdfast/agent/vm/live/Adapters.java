@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm.live;
 
+import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.vm.DomainXml;
@@ -153,7 +154,7 @@ final class Adapters {
 
     /** Gives the adapter as it was last seen: its link may change while the guest holds on to it. */
     private Element look(LocalRun run, String key, Element last) {
-        synchronized (parts.localRuns().plugging(run.vmId())) {
+        try (VmLocks.Held _ = parts.localRuns().locks().hold(VmLocks.Kind.DEVICES, run.vmId())) {
             if (!waiting.containsKey(key)
                     || devices.steady(run.vmId(), run.run()).isEmpty()) {
                 return last;

@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm.live;
 
+import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.vm.LocalRun;
@@ -34,7 +35,7 @@ record AddedLease(VmCommands.Parts parts, LocalRun run, String datastore) {
 
     /** In the order of a start: the journal, the keeper, and only then the look at the lease. Gives its generation. */
     long take() throws IOException {
-        synchronized (parts.localRuns().plugging(run.vmId())) {
+        try (VmLocks.Held _ = parts.localRuns().locks().hold(VmLocks.Kind.DEVICES, run.vmId())) {
             parts.localRuns().leased(run.vmId());
             parts.journal().guard(run.vmId(), run.run(), datastore);
             parts.localRuns().change(run.vmId(), run.run(), r -> r.guardedOn(List.of(datastore)));

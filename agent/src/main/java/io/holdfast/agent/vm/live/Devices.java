@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm.live;
 
 import io.holdfast.agent.qemu.Qmp;
+import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.storage.SharedDiskXml;
 import io.holdfast.agent.storage.Sharing;
@@ -63,34 +64,36 @@ public final class Devices {
         adapters = new Adapters(parts, this);
     }
 
+    private VmLocks.Held lock(String vmId) {
+        return parts.localRuns().locks().hold(VmLocks.Kind.DEVICES, vmId);
+    }
+
     /** May take as long as a guest takes to let go of a device. */
     public CommandResult carryOut(Command command) {
         return switch (command.getKindCase()) {
             case PLUG_DEVICE -> {
-                synchronized (parts.localRuns().plugging(command.getPlugDevice().getVmId())) {
+                try (VmLocks.Held _ = lock(command.getPlugDevice().getVmId())) {
                     yield plug(command.getOperationId(), command.getPlugDevice());
                 }
             }
             case UNPLUG_DEVICE -> {
-                synchronized (
-                        parts.localRuns().plugging(command.getUnplugDevice().getVmId())) {
+                try (VmLocks.Held _ = lock(command.getUnplugDevice().getVmId())) {
                     adapters.forget(command.getUnplugDevice());
                     yield unplug(command);
                 }
             }
             case CHANGE_NIC -> {
-                synchronized (parts.localRuns().plugging(command.getChangeNic().getVmId())) {
+                try (VmLocks.Held _ = lock(command.getChangeNic().getVmId())) {
                     yield adapters.change(command);
                 }
             }
             case GUARD_RUN -> {
-                synchronized (parts.localRuns().plugging(command.getGuardRun().getVmId())) {
+                try (VmLocks.Held _ = lock(command.getGuardRun().getVmId())) {
                     yield guard(command);
                 }
             }
             case RELEASE_LEASES -> {
-                synchronized (
-                        parts.localRuns().plugging(command.getReleaseLeases().getVmId())) {
+                try (VmLocks.Held _ = lock(command.getReleaseLeases().getVmId())) {
                     yield new SpareLeases(parts, this).release(command);
                 }
             }

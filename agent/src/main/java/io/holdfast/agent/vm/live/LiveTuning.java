@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm.live;
 
 import io.holdfast.agent.passthrough.GivenDevice;
+import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.system.HostFacts;
 import io.holdfast.agent.vm.Hypervisor;
@@ -67,7 +68,7 @@ public final class LiveTuning {
         TuneVm asked = command.getTuneVm();
         String id = command.getOperationId();
         AtomicBoolean underWay = new AtomicBoolean(true);
-        synchronized (parts.localRuns().plugging(asked.getVmId())) {
+        try (VmLocks.Held _ = parts.localRuns().locks().hold(VmLocks.Kind.DEVICES, asked.getVmId())) {
             Optional<LocalRun> run = devices.steady(asked.getVmId(), asked.getRun());
             if (run.isEmpty()) {
                 return Devices.notHere(command, asked.getRun());

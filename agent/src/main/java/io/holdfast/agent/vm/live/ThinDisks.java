@@ -3,6 +3,7 @@ package io.holdfast.agent.vm.live;
 import com.google.gson.JsonObject;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.qemu.Qmp;
+import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.storage.san.VolumeGroup;
 import io.holdfast.agent.storage.san.VolumeGroups;
 import io.holdfast.agent.vm.Hypervisor;
@@ -202,7 +203,7 @@ public final class ThinDisks implements Runnable {
                 // The disk may have been resized, and a larger one gets more headroom.
                 watch.nodes = Set.of();
                 try {
-                    synchronized (localRuns.extending(run.vmId())) {
+                    try (VmLocks.Held _ = localRuns.locks().hold(VmLocks.Kind.EXTENSION, run.vmId())) {
                         if (!leaves(run)) {
                             due.forEach((volume, end) -> extend(watch, volume, end, nowNanos));
                         }

@@ -2,6 +2,7 @@ package io.holdfast.agent.vm.migration;
 
 import com.google.gson.JsonObject;
 import io.holdfast.agent.qemu.Qmp;
+import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.system.DyingProcesses;
@@ -249,11 +250,11 @@ public final class MigrationSource {
 
     private CommandResult handOver(String id, String asked, MigrateVm migrate, LocalRun localRun, Ongoing mine)
             throws InterruptedException {
-        synchronized (parts.localRuns().extending(localRun.vmId())) {
+        try (VmLocks.Held _ = parts.localRuns().locks().hold(VmLocks.Kind.EXTENSION, localRun.vmId())) {
             // The target takes the sizes of thin volumes when the tunnel opens.
             LOG.debug("VM {}: no volume is being extended, and none will be", localRun.vmId());
         }
-        synchronized (parts.localRuns().plugging(localRun.vmId())) {
+        try (VmLocks.Held _ = parts.localRuns().locks().hold(VmLocks.Kind.DEVICES, localRun.vmId())) {
             // A move fails when the guest loses a device after its definition was read.
             LOG.debug("VM {}: no device comes or goes, and none will", localRun.vmId());
         }
