@@ -1,47 +1,7 @@
-// Presses the buttons of disaster recovery at two real sites: the east in English, the west in Chinese. The lab's
-// SiteButtonsTest runs it, with the running VM "web" in the east.
-//
-// Environment: HOLDFAST_FOLDER, HOLDFAST_SHOTS, HOLDFAST_REPOSITORY,
-// and HOLDFAST_EAST and HOLDFAST_WEST, each as "URL TOKEN ADDRESS_FOR_THE_PEER".
-// It prints "ASK <deed>" for what the lab must do, and waits for a line. It ends with "RESULT passed".
+// Presses the buttons of disaster recovery at two real sites. The lab's SiteButtonsTest runs it, with the running VM
+// "web" in the east.
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { labScene, sitDown } from "./buttons/desk.mjs";
-import { managerAt } from "./buttons/manager.mjs";
-import { personAt } from "./buttons/person.mjs";
-
-const { page, close } = await sitDown(labScene, 900);
-const errors = [];
-
-async function lab(deed) {
-  console.log(`ASK ${deed}`);
-  await once(process.stdin, "data");
-}
-
-async function site(name, locale, tab) {
-  const [base, token, address] = process.env[`HOLDFAST_${name.toUpperCase()}`].split(" ");
-  const scene = { ...labScene, base, token, locale };
-  tab.setDefaultTimeout(scene.limitMillis);
-  tab.on("pageerror", (error) => errors.push(error.message));
-  const manager = await managerAt(scene);
-  const person = await personAt(tab, scene);
-  await person.followLink(await manager.post("/accounts/admin/link", {}));
-  await person.open("/disaster-recovery");
-  const plan = tab.getByRole("region", { name: "shop" });
-  const until = (fits) => manager.until("/recovery-plans", ({ items: [one] }) => one && fits(one.replication));
-  async function order(action) {
-    await person.action(action, plan);
-    await person.fill({ "sites.confirm": "shop" });
-  }
-  async function is(role) {
-    await until((now) => now.role === role && now.rpoMet && now.runs.every(({ state }) => state !== "running"));
-    await plan.locator(`[data-plan-role="${role}"]`).waitFor();
-  }
-  return { ...person, name, address, manager, plan, order, is };
-}
-
-const east = await site("east", "en", page);
-const west = await site("west", "zh", await page.context().newPage());
+import { east, lab, play, typeTime, west } from "./site-desks.mjs";
 
 async function addPeer(here, peer, code) {
   await here.action("addSite");
@@ -100,12 +60,6 @@ async function pause() {
   await east.sees(/missed for/, east.plan);
   await east.picture("sites-paused");
   await resume();
-}
-
-async function typeTime(here, field, instant) {
-  await here.choose(here.field(field), /A time since|任意时刻/);
-  const time = await here.page.evaluate((at) => new Date(at).toLocaleString("sv").replace(" ", "T"), instant);
-  await here.dialog().locator('[type="datetime-local"]').fill(time.replace(/:00$/, ""));
 }
 
 /** The points of the last replication have outlived the failover. */
@@ -244,35 +198,21 @@ async function recover() {
   );
 }
 
-try {
-  for (const trial of [
-    pair,
-    replicate,
-    seed,
-    pause,
-    witness,
-    thaw,
-    replica,
-    verify,
-    points,
-    drill,
-    switchOver,
-    confirmHome,
-    failover,
-    part,
-    recover,
-    revert,
-  ]) {
-    const began = Date.now();
-    await trial();
-    assert.deepEqual(errors, [], "the page has thrown");
-    console.log(`OK ${trial.name} ${((Date.now() - began) / 1000).toFixed(1)} s`);
-  }
-  console.log("RESULT passed");
-} catch (error) {
-  console.log(`FAIL ${error.stack}`);
-  for (const here of [east, west]) await here.picture("failed-sites");
-  process.exitCode = 1;
-}
-await close();
-process.exit();
+await play([
+  pair,
+  replicate,
+  seed,
+  pause,
+  witness,
+  thaw,
+  replica,
+  verify,
+  points,
+  drill,
+  switchOver,
+  confirmHome,
+  failover,
+  part,
+  recover,
+  revert,
+]);
