@@ -284,6 +284,16 @@ class PassthroughTest {
         assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_ENDS_SLOWLY);
     }
 
+    @Test
+    void onNfsOnlyAHostThatCannotParkWaitsForTheMemory() {
+        Datastore.Location export = new Datastore.Location.SharedPath("/mnt/nas", new Datastore.Nfs("nas", "/vms", ""));
+        world = World.withDefaults(3, 0, export);
+        hostsReportTheirDevices();
+        assertThat(findingsOfALargeVm()).contains(Finding.PASSTHROUGH_NOT_PARKED);
+        world.at(2).unboundedWrites = true;
+        world.until(10_000, () -> Told.findings(world).contains(Finding.PASSTHROUGH_ENDS_SLOWLY));
+    }
+
     private List<Finding> findingsOfALargeVm() {
         equip(1, FIRST);
         Vm large = World.machine(1)

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -79,6 +80,11 @@ final class CountingGuest {
         Shell.run("qemu-img", "convert", "-f", "raw", "-O", "qcow2", raw.toString(), disk.toString());
         Shell.run("qemu-img", "resize", "-q", disk.toString(), String.valueOf(DISK_BYTES));
         return disk;
+    }
+
+    /** The same guest as a raw image of 1 MiB. */
+    static byte[] rawImage() {
+        return Arrays.copyOf(firstCluster(CODE), 1 << 20);
     }
 
     /** The beginning of a disk whose guest first reads {@link #BOOT_MEBIBYTES}, in pieces of 32 KiB. */

@@ -61,6 +61,7 @@ record NfsCluster(PausedSmallCluster first, NfsServer server, CountingGuest neig
                             systems().get(index),
                             client);
             host.storeWatchdog();
+            host.makeRoom(LargeMember.MEBIBYTES);
         }
         PausedSmallCluster first = PausedSmallCluster.onNfs(small, terminal);
         try (Progress progress = new Progress(terminal)) {

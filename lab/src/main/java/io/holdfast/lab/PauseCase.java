@@ -26,6 +26,7 @@ record PauseCase(String name, Place place, Away away, int seconds) {
         STORAGE_AND_LEADER,
         MANAGEMENT,
         BOTH_NETWORKS,
+        BOTH_WITH_A_LARGE_MEMBER,
         ROOM,
         STORAGE_HOST_BY_HOST,
         BOTH_HOST_BY_HOST,
@@ -70,7 +71,8 @@ record PauseCase(String name, Place place, Away away, int seconds) {
             new PauseCase("one-host-3s-nfs", Place.NFS, Away.ONE_HOST, 3),
             new PauseCase("one-host-12s-nfs", Place.NFS, Away.ONE_HOST, 12),
             new PauseCase("one-leaves-nfs", Place.NFS_ON_DEBIAN_13, Away.ONE_HOST_UNTIL_ONE_LEAVES, 0),
-            new PauseCase("both-5min-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_NETWORKS, 300));
+            new PauseCase("both-5min-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_NETWORKS, 300),
+            new PauseCase("large-member-nfs", Place.NFS_ON_DEBIAN_13, Away.BOTH_WITH_A_LARGE_MEMBER, 0));
 
     /** The longer pauses of one host show all that these do. */
     private static final List<PauseCase> ONLY_BY_NAME = List.of(
@@ -96,6 +98,9 @@ record PauseCase(String name, Place place, Away away, int seconds) {
         if (away == Away.ONE_HOST_UNTIL_ONE_LEAVES) {
             return new OneLeaves(cluster).run(() -> begin(cluster, trial));
         }
+        if (away == Away.BOTH_WITH_A_LARGE_MEMBER) {
+            return new LargeMember((NfsCluster) cluster).run(() -> begin(cluster, trial));
+        }
         PauseTrial pause = new PauseTrial(cluster);
         long millis = seconds * 1000L;
         if (away != Away.STORAGE_AND_LEADER) {
@@ -116,7 +121,7 @@ record PauseCase(String name, Place place, Away away, int seconds) {
         return switch (away) {
             case STORAGE, STORAGE_AND_LEADER -> cluster.storageAway(trial);
             case MANAGEMENT -> Outage.ofSwitches(lab, List.of(Network.MANAGEMENT));
-            case BOTH_NETWORKS ->
+            case BOTH_NETWORKS, BOTH_WITH_A_LARGE_MEMBER ->
                 Outage.ofSwitches(
                         lab,
                         Stream.concat(Stream.of(Network.MANAGEMENT), cluster.storageNetworks().stream())

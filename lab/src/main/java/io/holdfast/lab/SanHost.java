@@ -24,7 +24,7 @@ final class SanHost implements AutoCloseable {
     /** In place of a kind of storage: the host has {@code /dev/kvm}, and its QEMUs speak iSCSI themselves. */
     static final String KVM = "kvm";
 
-    private static final String MEBIBYTES = "1280";
+    private static final int MEBIBYTES = 1280;
     private static final int FIRST_ADDRESS = 10;
     /** Installed here, they would bring udev and an initial file system to this machine. */
     private static final String PACKAGES = "multipath-tools kpartx liburcu8 open-iscsi libopeniscsiusr libisns0 udev";
@@ -40,6 +40,7 @@ final class SanHost implements AutoCloseable {
     private List<String> drives = List.of();
     private String beforeAgent = "true";
     private boolean storesWatchdog;
+    private int spareMebibytes;
 
     /** For the parameters, see {@link SmallCluster}. */
     SanHost(int number, Lab lab, String storage, boolean resets) {
@@ -107,7 +108,7 @@ final class SanHost implements AutoCloseable {
         if (vm.isPresent()) {
             return false;
         }
-        List<String> arguments = new ArrayList<>(List.of(MEBIBYTES));
+        List<String> arguments = new ArrayList<>(List.of(String.valueOf(MEBIBYTES + spareMebibytes)));
         for (Network network : Network.values()) {
             arguments.add(network.port(port()) + "," + network.mac(FIRST_ADDRESS + number));
         }
@@ -126,6 +127,11 @@ final class SanHost implements AutoCloseable {
 
     private void tellBmc() {
         LabHost.write(lab.paths().host(name()).resolve("power"), vm.isPresent() ? "1" : "0");
+    }
+
+    /** From its next boot on, it has room for a guest of this size too. */
+    void makeRoom(int mebibytes) {
+        spareMebibytes = mebibytes;
     }
 
     /** From its next start on, the time of its watchdog counts once, as under systemd. */

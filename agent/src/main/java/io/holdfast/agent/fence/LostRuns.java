@@ -124,13 +124,15 @@ public final class LostRuns implements Runnable {
                 .isPresent();
     }
 
-    /** A keeper that parks gets K to begin with it. */
+    /** A keeper that parks gets K to begin with it. On NFS, only it can prove that a dying run writes no more. */
     private long patienceNanos(LocalRun run) {
         KeeperStatus status = keeper.board().keeper();
         boolean parks = run.parkable()
                 && keeper.board().agent().getLeaderWakes()
                 && status.getLeasesList().stream()
                         .anyMatch(lease -> lease.getStatus().getTwoLegs());
-        return parks ? keeper.board().agent().getWelcome().getLease().getKillMillis() * 1_000_000L : 0;
+        boolean proves =
+                run.hasGuest() && run.neverFrozen() && keeper.board().agent().getParksOnNfs();
+        return parks || proves ? keeper.board().agent().getWelcome().getLease().getKillMillis() * 1_000_000L : 0;
     }
 }

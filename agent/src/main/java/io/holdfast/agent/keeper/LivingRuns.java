@@ -122,6 +122,11 @@ final class LivingRuns implements Runnable {
         }
     }
 
+    /** See {@link DyingProcesses#prepare}. */
+    void prepareKill(GuardedRun run) {
+        dying.prepare(run.getProcess());
+    }
+
     /** Kills the process of a run, if it has one. */
     void kill(GuardedRun run) {
         if (run.getProcess().getPid() != 0) {
@@ -130,7 +135,7 @@ final class LivingRuns implements Runnable {
     }
 
     /** The command line does not name a datastore that a disk has moved to. */
-    private List<String> datastores(GuardedRun run) {
+    List<String> datastores(GuardedRun run) {
         return Stream.concat(
                         Stream.of(run),
                         all().stream().filter(each -> RunId.of(each).equals(RunId.of(run))))

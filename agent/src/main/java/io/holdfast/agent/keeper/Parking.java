@@ -2,6 +2,7 @@ package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.storage.nfs.FileWrites;
+import io.holdfast.agent.system.DyingProcesses;
 import io.holdfast.agent.system.Freezer;
 import io.holdfast.agent.system.FrozenProcess;
 import io.holdfast.agent.system.QemuProcesses;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -26,6 +28,8 @@ import org.slf4j.LoggerFactory;
  * The runs that are frozen because they have lost a lease (docs/decisions/parking.md). A run is listed before it is
  * frozen, and counts as parked only after the proof. So the keeper may die at any instant, and the next one goes on
  * from the list. Only the thread of the {@link SelfFence} changes anything; questions never wait.
+ *
+ * <p>A large run on NFS that can't be parked gets the same proof before its kill, and never counts as parked.
  */
 final class Parking {
     private static final Logger LOG = LoggerFactory.getLogger(Parking.class);
@@ -91,15 +95,31 @@ final class Parking {
 
     /** Whether it can be proven of this run that no write is under way. */
     boolean possible(GuardedRun run) {
+        return run.getParkable() && provable(run);
+    }
+
+    /** Whether it would outlast the watchdog if it were killed while the kernel holds its writes to NFS. */
+    boolean freezesBeforeKill(GuardedRun run) {
+        return !parked(run)
+                && !nfs.among(run.getDatastoresList()).isEmpty()
+                && provable(run)
+                && DyingProcesses.endsSlowly(run.getProcess());
+    }
+
+    private boolean provable(GuardedRun run) {
         List<String> others = new ArrayList<>(run.getDatastoresList());
         if (nfs.inUse() || parked(run)) {
             nfs.among(run.getDatastoresList()).forEach(export -> others.remove(export.getDatastoreId()));
         }
-        return run.getParkable() && run.getProcess().getPid() != 0 && Drivers.writesNoFile(welcome.get(), others);
+        return run.getProcess().getPid() != 0 && Drivers.writesNoFile(welcome.get(), others);
     }
 
-    /** Takes the next step with each of these runs. Gives those that can't be parked, and must be killed. */
-    List<GuardedRun> park(List<GuardedRun> runs) {
+    /**
+     * Takes the next step with each of these runs. Gives those that can't be parked, and must be killed.
+     *
+     * @param proven is told first of each of those whose writes have ended
+     */
+    List<GuardedRun> park(List<GuardedRun> runs, Consumer<GuardedRun> proven) {
         runs.stream()
                 .filter(run -> !holds(run))
                 .forEach(run -> put(run.toBuilder().clearWake().build(), false));
@@ -122,9 +142,15 @@ final class Parking {
                 continue;
             }
             try {
-                if (quiet(entry)) {
+                if (!quiet(entry)) {
+                    continue;
+                }
+                if (run.getParkable() && entry.run().getParkable()) {
                     put(entry.run(), true);
                     done.add(run);
+                } else {
+                    proven.accept(run);
+                    failed.add(run);
                 }
             } catch (IOException e) {
                 if (overdue(entry)) {
@@ -157,7 +183,7 @@ final class Parking {
                 entry.run().getProcess(),
                 Drivers.ports(welcome.get(), entry.run().getDatastoresList()));
         process.resetConnections();
-        boolean drained = FrozenProcess.drained(process.devices());
+        boolean drained = FrozenProcess.drained(entry.run().getParkable() ? process.devices() : process.blockDevices());
         List<Datastore> exports = nfs.among(entry.run().getDatastoresList());
         if (!still && !onBlockDevice(entry.run()) && exports.isEmpty() && process.stuck()) {
             throw new IOException("a thread does not come back from the kernel");

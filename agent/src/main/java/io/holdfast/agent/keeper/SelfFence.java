@@ -6,11 +6,14 @@ import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.VirtualMachine;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -31,6 +34,9 @@ final class SelfFence implements Runnable {
     private static final long URGENT_NANOS = 20_000_000;
     /** Else: a VM may have been started meanwhile. Losses themselves are waited for exactly. */
     private static final long CALM_NANOS = 200_000_000;
+
+    private static final Comparator<GuardedRun> BY_PROCESS =
+            Comparator.comparingInt(run -> run.getProcess().getPid());
 
     private final KeptLeases leases;
     private final LivingRuns runs;
@@ -91,19 +97,19 @@ final class SelfFence implements Runnable {
                 parkable.put(run.getProcess(), run);
             }
         }
-        Set<GuardedRun> toPark = new HashSet<>();
+        Set<GuardedRun> toPark = new TreeSet<>(BY_PROCESS);
         List<GuardedRun> doomed = new ArrayList<>();
         for (GuardedRun run : all) {
             GuardedRun announced = parkable.get(run.getProcess());
             if (announced == null && (parking.holds(run) || !covered(run))) {
-                doomed.add(run);
+                frozenFirst(run).ifPresentOrElse(toPark::add, () -> doomed.add(run));
             } else if (announced != null && !covered(run)) {
                 toPark.add(announced);
             }
         }
         killOnLoss(doomed);
         if (!toPark.isEmpty()) {
-            killOnLoss(parking.park(List.copyOf(toPark)));
+            killOnLoss(parking.park(List.copyOf(toPark), runs::prepareKill));
         }
         nfs.cancelFor(Stream.concat(doomed.stream(), toPark.stream())
                 .filter(run -> !parking.parked(run)
@@ -123,6 +129,16 @@ final class SelfFence implements Runnable {
         }
         // A killed process needs the processor to end, and this thread would take it away at real-time priority.
         return !runs.follows(doomed) || !toPark.isEmpty() || !unfrozen.isEmpty();
+    }
+
+    /** A run that must die, as {@link Parking} is to take it. Empty: it is killed at once. */
+    private Optional<GuardedRun> frozenFirst(GuardedRun run) {
+        GuardedRun whole = run.toBuilder()
+                .clearParkable()
+                .clearDatastores()
+                .addAllDatastores(runs.datastores(run).stream().distinct().toList())
+                .build();
+        return Optional.of(whole).filter(_ -> !killed.containsKey(RunId.of(run)) && parking.freezesBeforeKill(whole));
     }
 
     private void killOnLoss(List<GuardedRun> doomed) {

@@ -31,6 +31,8 @@ public final class DyingProcesses {
 
     /** For each process that was killed with its connections reset: the devices that may still hold its writes. */
     private final Map<ProcessId, List<Path>> silenced = new ConcurrentHashMap<>();
+    /** The same for those that are about to be killed. */
+    private final Map<ProcessId, List<Path>> prepared = new ConcurrentHashMap<>();
 
     /** How much longer than a small process the largest one of this host may take to end. */
     public static long freeingMillis() {
@@ -41,13 +43,34 @@ public final class DyingProcesses {
         }
     }
 
+    /** Whether it may outlast the watchdog when it is killed. */
+    public static boolean endsSlowly(ProcessId id) {
+        try {
+            return slow(new FrozenProcess(id.getPid(), id.getStartTicks()));
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
+    private static boolean slow(FrozenProcess process) throws IOException {
+        // The reset of a device is slow at any size.
+        return !QemuProcesses.dying(process.pid())
+                && (process.passedDevice().isPresent() || residentBytes(process.pid()) >= LARGE_BYTES);
+    }
+
+    /** Takes the rest of the proof for a frozen process whose writes to files have ended. Kill it next. */
+    public void prepare(ProcessId id) {
+        silence(id).ifPresent(devices -> prepared.put(id, devices));
+    }
+
     /**
      * As {@link QemuProcesses#kill}. May be called again and again.
      *
      * @param writesNoFile its writes go to block devices and TCP connections only; else nothing can be proven
      */
     public void kill(ProcessId id, boolean writesNoFile) {
-        Optional<List<Path>> devices = writesNoFile && !silenced.containsKey(id) ? silence(id) : Optional.empty();
+        Optional<List<Path>> devices = Optional.ofNullable(prepared.remove(id))
+                .or(() -> writesNoFile && !silenced.containsKey(id) ? silence(id) : Optional.empty());
         QemuProcesses.kill(id.getPid(), id.getStartTicks());
         devices.ifPresent(open -> {
             silenced.put(id, open);
@@ -58,11 +81,10 @@ public final class DyingProcesses {
     private static Optional<List<Path>> silence(ProcessId id) {
         FrozenProcess process = new FrozenProcess(id.getPid(), id.getStartTicks());
         try {
-            // The reset of a device is slow at any size.
-            boolean passed = process.passedDevice().isPresent();
-            if (QemuProcesses.dying(id.getPid()) || (!passed && residentBytes(id.getPid()) < LARGE_BYTES)) {
+            if (!slow(process)) {
                 return Optional.empty();
             }
+            boolean passed = process.passedDevice().isPresent();
             Freezer.freeze(id.getPid(), id.getStartTicks());
             long deadline = System.nanoTime() + (passed ? DEVICE_STILL_NANOS : STILL_NANOS);
             while (!process.still()) {

@@ -146,7 +146,8 @@ public record FrozenProcess(int pid, long startTicks) {
         }
     }
 
-    List<Path> blockDevices() throws IOException {
+    /** As {@link #devices}, for a process that will be killed. */
+    public List<Path> blockDevices() throws IOException {
         List<Path> devices = new ArrayList<>();
         for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
             // Nothing else is looked at: a file on a server that is away would hang this thread.

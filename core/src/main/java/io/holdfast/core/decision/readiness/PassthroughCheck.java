@@ -2,7 +2,9 @@ package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
+import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
@@ -27,10 +29,7 @@ final class PassthroughCheck {
                 .toList();
         long endMillis = turn.vms().values().stream()
                 .filter(vm -> vm.hasPassthrough() && !vm.hardware().tuning().hugePages())
-                // Elsewhere the host proves before the kill that the guest writes no more.
-                .filter(vm -> vm.writableDatastores().stream()
-                        .anyMatch(id -> turn.datastores().get(id) instanceof Datastore store
-                                && store.location() instanceof Datastore.Location.SharedPath))
+                .filter(vm -> vm.writableDatastores().stream().anyMatch(id -> waitsForTheMemory(turn, id)))
                 .mapToLong(vm -> BUS_RESET_MILLIS + (vm.memoryBytes() >> 30) * FREEING_MILLIS_PER_GIBIBYTE)
                 .max()
                 .orElse(0);
@@ -50,5 +49,12 @@ final class PassthroughCheck {
                         Mark.OK,
                         Finding.PASSTHROUGH_NOT_PARKED,
                         List.of(ClusterCpus.some(names))));
+    }
+
+    /** Elsewhere the host proves before the kill that the guest writes no more. */
+    private static boolean waitsForTheMemory(StepDraft turn, DatastoreId id) {
+        return turn.datastores().get(id) instanceof Datastore store
+                && store.location() instanceof Datastore.Location.SharedPath shared
+                && (shared.nfs() == null || turn.facts().values().stream().anyMatch(HostFacts::graced));
     }
 }
