@@ -10,6 +10,8 @@ import io.holdfast.core.health.PowerState;
 import io.holdfast.manager.power.BmcAccess;
 import io.holdfast.manager.power.PowerControl;
 import io.holdfast.manager.power.PowerReading;
+import io.holdfast.manager.store.Database;
+import io.holdfast.manager.store.DatabaseCopy;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.BmcTimer;
 import java.nio.file.Path;
@@ -99,6 +101,23 @@ class PowerMonitorTest {
             panel.speaksIpmi = false;
             await().atMost(Duration.ofSeconds(90))
                     .until(() -> host.welcome instanceof Welcome told && told.getSignUnread());
+        }
+    }
+
+    @Test
+    void aStandbyAsksEachRedfishBmcOnceAndNoOther() throws Exception {
+        Database file = Database.sqlite(directory.resolve("shared.db"));
+        DatabaseCopy.begin(file);
+        try (TestPair pair = new TestPair(directory, file)) {
+            SmallCluster.build(pair.first, pair.agents, pair.panel, 2, 0);
+            pair.panel.set("127.0.0.1", PowerState.ON);
+            String redfish = BMC.replace("\"address\"", "\"kind\":\"redfish\",\"address\"");
+            assertThat(pair.first.send("PATCH", "/hosts/host1", redfish).status())
+                    .isEqualTo(200);
+
+            await().atMost(Duration.ofSeconds(90)).until(() -> !pair.panel.prepared.isEmpty());
+            pair.agents.clock.pass(Duration.ofSeconds(70));
+            assertThat(pair.panel.prepared).containsExactly("127.0.0.1");
         }
     }
 

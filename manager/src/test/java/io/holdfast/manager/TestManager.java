@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ final class TestManager extends RestClient {
         volatile Runnable afterPowerOff = () -> {};
         volatile Supplier<PowerReading.@Nullable Timer> timer = () -> null;
         final Map<String, String> guids = new ConcurrentHashMap<>();
+        final List<String> prepared = new CopyOnWriteArrayList<>();
         private final Map<String, PowerState> states = new ConcurrentHashMap<>();
 
         @Override
@@ -58,6 +60,12 @@ final class TestManager extends RestClient {
         @Override
         public Optional<PowerReading.Timer> timerBesideRedfish(BmcAccess bmc) {
             return Optional.ofNullable(timer.get());
+        }
+
+        @Override
+        public PowerReading prepare(BmcAccess bmc) {
+            prepared.add(bmc.address());
+            return read(bmc);
         }
 
         @Override

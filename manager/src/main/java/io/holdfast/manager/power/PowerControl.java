@@ -33,6 +33,11 @@ public interface PowerControl {
         return read(bmc);
     }
 
+    /** Learns from a Redfish BMC what a later reading would first have to ask for. Gives its power. */
+    default PowerReading prepare(BmcAccess bmc) {
+        return survey(bmc);
+    }
+
     /** Asks a Redfish BMC that has just said ON for its watchdog timer, by IPMI. Empty: it does not tell. */
     default Optional<PowerReading.Timer> timerBesideRedfish(BmcAccess bmc) {
         return Optional.empty();

@@ -273,6 +273,11 @@ public final class PowerDrivers implements PowerControl {
         });
     }
 
+    @Override
+    public PowerReading prepare(BmcAccess access) {
+        return inBackground(lanes(access), () -> redfish.prepare(access, budget(access)));
+    }
+
     /** The outlets come first: a BMC that says "on" after all of them said "off" contradicts them. */
     private PowerReading surveyAll(BmcAccess access, Lanes its) {
         Budget budget = budget(access);

@@ -57,6 +57,14 @@ final class RedfishPower implements Controller {
         return power(bmc, budget, (call, system) -> state(bmc, call, system));
     }
 
+    /** Finds the system, and whether its chassis tells the power. */
+    PowerReading prepare(BmcAccess bmc, Budget budget) {
+        return power(bmc, budget, (call, system) -> {
+            chassis(bmc, call, system);
+            return state(bmc, call, system);
+        });
+    }
+
     @Override
     public PowerReading powerOff(BmcAccess bmc, Budget budget) {
         // Nothing gentler: a host that hangs does not heed its button.

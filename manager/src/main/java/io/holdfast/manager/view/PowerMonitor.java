@@ -88,6 +88,7 @@ public final class PowerMonitor {
     private final Sightings sightings;
     private final LiveView live;
     private final Workers workers;
+    private final StandbyBmcs standby;
     private final Map<HostId, Alarm> alarms = new ConcurrentHashMap<>();
     private final Set<HostId> asking = ConcurrentHashMap.newKeySet();
     private final Semaphore places = new Semaphore(SIDE_BY_SIDE);
@@ -107,6 +108,7 @@ public final class PowerMonitor {
         this.sightings = sightings;
         this.live = live;
         this.workers = workers;
+        standby = new StandbyBmcs(clusters, power, access, workers);
     }
 
     /** Between two rounds. It grows beyond 500 hosts, for each question is a process. */
@@ -119,6 +121,7 @@ public final class PowerMonitor {
 
     /** Asks every BMC that isn't being asked already; returns at once. */
     public void round() {
+        standby.round();
         boolean large = pause().toMillis() > LEAST_PAUSE_MILLIS;
         long turn = 0;
         for (State state : clusters.states()) {

@@ -99,6 +99,21 @@ class RedfishChassisTest {
     }
 
     @Test
+    void aPreparedManagerAsksOnceForThePowerAndMissesTheChassisToo() {
+        bmc.system("On", "");
+        chassis("1", "RackMount", "On", OWN);
+        PowerControl standby = new PowerDrivers("ipmitool", System::nanoTime, Thread::startVirtualThread);
+        assertThat(standby.prepare(access).state()).isEqualTo(PowerState.ON);
+
+        bmc.logins.clear();
+        assertThat(standby.read(access).state()).isEqualTo(PowerState.ON);
+        assertThat(bmc.logins).hasSize(1);
+        bmc.system("Off", "");
+        put("Chassis/1", "{'ChassisType':'RackMount'}");
+        assertThat(standby.read(access).detail()).contains("its chassis does not tell");
+    }
+
+    @Test
     void anEnclosureStaysOnForOtherServers() {
         systemIn("Chassis/1", "Chassis/Frame");
         chassis("1", "Blade", "Off", OWN);
