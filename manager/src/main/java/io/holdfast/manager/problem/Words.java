@@ -8,7 +8,6 @@ import io.holdfast.core.text.Sentence;
 import io.holdfast.core.text.Text;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A finished sentence in both languages. It can be stored, because it needs no catalogue to be read again. */
@@ -46,8 +45,14 @@ public record Words(String code, String english, String chinese) {
     public static Words joined(List<Words> all) {
         return new Words(
                 all.getFirst().code(),
-                all.stream().map(Words::english).collect(Collectors.joining("; ")),
-                all.stream().map(Words::chinese).collect(Collectors.joining("；")));
+                all.stream()
+                        .map(Words::english)
+                        .reduce((text, next) -> text + (text.endsWith(".") ? " " : "; ") + next)
+                        .orElseThrow(),
+                all.stream()
+                        .map(Words::chinese)
+                        .reduce((text, next) -> text + (text.endsWith("。") ? "" : "；") + next)
+                        .orElseThrow());
     }
 
     /** The form in which it stands inside an alarm, a refusal or a stored reason. */
