@@ -46,7 +46,7 @@ async function editPlan(name, change) {
 async function protectInTheOrderOfTheirBoots() {
   const [{ datastore }] = (await east.manager.get("/vms/db")).disks;
   const disks = [1, 2].map(() => ({ datastore: datastore.name, sizeBytes: 16 << 20 }));
-  for (const name of ["retired", "spare"]) await east.manager.addVm(name, { disks, desired: "stopped" });
+  for (const name of ["retired", "spare"]) await east.manager.addVm(name, { disks });
   await addPlan("shop", "db");
   await east.button("sites.addGroup").click();
   for (const vm of ["web", "mail", "retired"]) await east.choose(group(2), vm);
@@ -131,8 +131,10 @@ async function migrateLive() {
 
 async function acknowledgeAnAlarm() {
   await east.manager.post("/recovery-plans/shop/actions/pause");
+  const isPause = (alarm) => JSON.stringify(alarm).includes("recovery-plan resume shop");
+  const { code } = (await west.manager.until("/alarms", ({ items }) => items.some(isPause))).items.find(isPause);
   await west.open("/alarms");
-  const row = west.page.locator("tr.ant-table-row", { hasText: "recovery-plan resume shop" }).first();
+  const row = west.page.locator("tr.ant-table-row", { has: west.page.locator(`[data-alarm="${code}"]`) }).first();
   await west.button("alarms.acknowledge", row).click();
   await west.fill({ "alarms.comment": "线路维护" });
   await west.submit("ActiveAlarms PUT /alarms/{alarm}/acknowledgement");
@@ -209,9 +211,11 @@ async function failOverToAnOlderPoint() {
   await lab("lose east");
   await west.open(page);
   await west.sees(west.text("sites.state.unreachable"));
+  await west.picture("tasks-standby");
   await west.order("failover");
   await typeTime(west, "sites.point", instant);
   await west.tick("sites.madeSure");
+  await west.row("旧服务器", west.dialog()).waitFor();
   await west.picture("tasks-failover");
   await west.submit("RunDialogs POST /recovery-plans/{plan}/actions/failover");
   const { first } = await writes("web", west);
@@ -236,6 +240,7 @@ async function tellAnAuditor() {
   await west.open(page);
   const report = west.row(west.text("sites.kind.failover"), west.panel(west.text("sites.reports")));
   for (const text of ["admin", west.text("sites.proven.person")]) await west.sees(text, report);
+  await west.sees("east 还没有主机接收该虚拟机", west.plan);
 }
 
 async function removeAPlanOfALostPrimary() {

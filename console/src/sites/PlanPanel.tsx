@@ -11,6 +11,7 @@ import { pagesOf, useCells } from "./cells";
 import { RpoHistory } from "./RpoHistory";
 import { planActions } from "./siteActions";
 import { isStandby, type Plan } from "./sites";
+import { VmTitle } from "./VmTitle";
 
 /** One plan: where its VMs run, what a failover would lose, and how its runs have gone. */
 export function PlanPanel({ plan }: { plan: Plan }) {
@@ -72,7 +73,18 @@ function Vms({ plan }: { plan: Plan }) {
           width: 64,
           render: (_, { name }) => plan.groups.findIndex(({ vms }) => vms.includes(name)) + 1 || t("table.none"),
         },
-        { title: t("sites.vm"), className: "wrap", render: (_, vm) => (vm.id ? <VmLink vm={vm} /> : vm.name) },
+        {
+          title: t("sites.vm"),
+          className: "wrap",
+          render: (_, vm) =>
+            vm.id ? (
+              <VmLink vm={vm}>
+                <VmTitle vm={vm} />
+              </VmLink>
+            ) : (
+              vm.name
+            ),
+        },
         {
           title: t("table.state"),
           className: "wrap",
@@ -86,8 +98,8 @@ function Vms({ plan }: { plan: Plan }) {
             </>
           ),
         },
-        { title: t("sites.newest"), width: 200, render: (_, { pointAt }) => cells.time(pointAt) },
-        { title: t("sites.age"), width: 120, render: (_, { ageMillis }) => cells.span(ageMillis) },
+        { title: t("sites.newest"), width: 170, render: (_, { pointAt }) => cells.time(pointAt) },
+        { title: t("sites.age"), width: 90, render: (_, { ageMillis }) => cells.span(ageMillis) },
         {
           title: t("sites.verified"),
           className: "wrap",
@@ -109,6 +121,7 @@ function Vms({ plan }: { plan: Plan }) {
         {
           title: t("sites.hourly"),
           className: "wrap",
+          width: 240,
           hidden: !isStandby(plan),
           render: (_, { points, allSince }) => (
             <>

@@ -13,6 +13,7 @@ import { pagesOf, useCells } from "./cells";
 import { DeletePointDialog, KeepPointDialog, RetentionDialog, SeedDialog } from "./PointDialogs";
 import { named } from "./siteActions";
 import { type DialogOf, refetchInterval } from "./sites";
+import { VmTitle } from "./VmTitle";
 
 type Replica = Schemas["Replica"];
 type Typed = Schemas["ReplicaRecovery"];
@@ -46,7 +47,15 @@ export function Replicas() {
         pagination={pagesOf(10)}
         dataSource={data}
         columns={[
-          { title: t("sites.vm"), className: "wrap", render: (_, vm) => <VmLink vm={vm} /> },
+          {
+            title: t("sites.vm"),
+            className: "wrap",
+            render: (_, vm) => (
+              <VmLink vm={vm}>
+                <VmTitle vm={vm} />
+              </VmLink>
+            ),
+          },
           {
             title: t("sites.plan"),
             render: (_, { plan }) => plan || <Lit light="degraded" word={t("sites.nothing")} />,

@@ -8,6 +8,7 @@ import { useFormats } from "../i18n/format";
 import { pagesOf, useCells } from "./cells";
 import { allSinceOf, instantsOf, isBound, lossOf, pointOf } from "./points";
 import { type DialogOf, isStandby, type Plan, usePlans, useSites } from "./sites";
+import { VmTitle } from "./VmTitle";
 
 interface Props {
   plan: Plan;
@@ -110,7 +111,7 @@ function PointChoice({ plan, isReal }: { plan: Plan; isReal?: boolean }) {
         pagination={pagesOf(5)}
         dataSource={rows}
         columns={[
-          { title: t("sites.vm"), className: "wrap", dataIndex: "name" },
+          { title: t("sites.vm"), className: "wrap", render: (_, vm) => <VmTitle vm={vm} /> },
           { title: t("sites.point"), render: (_, row) => cells.point(row.point, isBound(row, row.point)) },
           { title: t("sites.age"), render: (_, { loss }) => cells.span(loss) },
         ]}
@@ -157,7 +158,8 @@ function RetryChoice({ plan }: { plan: Plan }) {
   const tried = plan.replication.runs
     .filter(({ kind, proof }) => kind === "failover" || proof)
     .flatMap(({ vms }) => vms);
-  const rows = replicas.map(({ name, points, allSince }) => ({
+  const rows = replicas.map(({ id, name, points, allSince }) => ({
+    id,
     name,
     points,
     pointAt: null,
@@ -183,7 +185,7 @@ function RetryChoice({ plan }: { plan: Plan }) {
         pagination={pagesOf(5)}
         dataSource={rows}
         columns={[
-          { title: t("sites.vm"), className: "wrap", dataIndex: "name" },
+          { title: t("sites.vm"), className: "wrap", render: (_, vm) => <VmTitle vm={vm} /> },
           { title: t("sites.point"), render: (_, row) => cells.point(row.point, !!before && isBound(row, row.point)) },
         ]}
       />

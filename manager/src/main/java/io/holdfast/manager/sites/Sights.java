@@ -249,9 +249,15 @@ final class Sights {
         if (!vm.part().problem().isEmpty()) {
             return Words.ofArgument(vm.part().problem());
         }
-        return plan.paused() && !vm.onStandby()
-                ? null
-                : SiteText.heard(
-                        vm.onStandby() ? receiver(vm).getProblem() : sender(vm).getProblem());
+        if (vm.onStandby()) {
+            return SiteText.heard(receiver(vm).getProblem());
+        }
+        if (plan.paused() || sender(vm).getProblem().isEmpty()) {
+            return null;
+        }
+        return word(plan, entry.lineage()).getReceiver().isEmpty()
+                        || plan.home().alone()
+                ? SiteText.NO_RECEIVER.of(plan.peer())
+                : SiteText.heard(sender(vm).getProblem());
     }
 }

@@ -34,6 +34,9 @@ enum SiteText {
             "The peer site {0} runs {1}, which is too new for this version. Upgrade this site.",
             "对端站点 {0} 运行的是 {1}，本版本无法与其配合。请升级本站点。"),
     PEER_IN_USE("The recovery plan {1} replicates with {0}. Remove that plan first.", "恢复计划 {1} 正在与 {0} 复制。请先移除该计划。"),
+    NO_RECEIVER(
+            "No host at {0} receives this VM yet. Replication begins when that site answers and has its replica ready.",
+            "{0} 还没有主机接收该虚拟机。该站点恢复应答并准备好容灾副本后，复制即会开始。"),
     PEER_SAYS("At {0}: {1}", "在 {0}：{1}"),
     OF_VM("{0}: {1}", "{0}：{1}"),
     OLD_DATABASE(
