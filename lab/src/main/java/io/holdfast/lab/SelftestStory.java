@@ -197,6 +197,10 @@ final class SelftestStory {
     }
 
     private void requireUntouched() {
+        // A disk that a bad host has failed to make was never the self-test's. The manager removes it a little later.
+        await(
+                () -> !site.client().get("/volumes").findValuesAsText("stage").contains("deleting"),
+                "the manager does not remove a volume that it has given up");
         String now = inventory();
         SanTrials.require(now.equals(others), "before: " + others + "; now: " + now + "\n" + printed());
     }
