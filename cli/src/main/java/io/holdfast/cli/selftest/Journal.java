@@ -11,6 +11,8 @@ import io.holdfast.cli.walk.WalkFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the steps of a self-test, and stores them at the manager. */
@@ -20,6 +22,8 @@ final class Journal implements AutoCloseable {
 
     private static final Duration FORMER_FALLS_SILENT = Duration.ofSeconds(35);
     private static final int LONGEST_TEXT = 2000;
+    /** A task that has failed tells its host only in its text. */
+    private static final Pattern FAILED_ON = Pattern.compile(" failed on host (\\S+): ");
 
     private final Requests requests;
     private final String path;
@@ -32,6 +36,12 @@ final class Journal implements AutoCloseable {
     /** Where a step takes place. Either name may be empty. */
     record Place(String host, String datastore) {
         static final Place CLUSTER = new Place("", "");
+
+        /** Any host may do the work on a volume. Then the step's own host is not the one at fault. */
+        Place of(Bilingual cause) {
+            Matcher named = FAILED_ON.matcher(cause.english());
+            return named.find() ? new Place(named.group(1), datastore) : this;
+        }
     }
 
     Journal(Requests requests, String path, boolean cleanUp, Progress progress, Words words) {
@@ -82,7 +92,8 @@ final class Journal implements AutoCloseable {
             shown.failed(cause.in(words));
             boolean noRoom = failure instanceof ApiException refused
                     && refused.problem().code().equals("start-needs-reserve");
-            note(title, place, noRoom ? Api.SelftestStep.RESULT_SKIPPED : Api.SelftestStep.RESULT_FAILED, cause);
+            String result = noRoom ? Api.SelftestStep.RESULT_SKIPPED : Api.SelftestStep.RESULT_FAILED;
+            note(title, place.of(cause), result, cause);
             return false;
         }
         shown.done();
