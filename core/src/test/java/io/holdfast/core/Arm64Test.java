@@ -75,10 +75,14 @@ class Arm64Test {
     }
 
     private void cpu(int host, String name, String... features) {
+        cpuWithKernel(host, "", name, features);
+    }
+
+    private void cpuWithKernel(int host, String kernel, String name, String... features) {
         world.feed(new Event.CpuTold(
                 world.now(),
                 World.host(host),
-                new HostCpu(name, List.of(), List.of(features), 10_000_000, 11_003_000)));
+                new HostCpu(name, List.of(), List.of(features), 10_000_000, 11_003_000, kernel)));
     }
 
     @Test
@@ -170,5 +174,25 @@ class Arm64Test {
                 .isNull();
         world.at(2).powerOff();
         world.until(20_000, () -> World.host(3).equals(world.runningOn(vm)));
+    }
+
+    @Test
+    void aGuestMigratesLiveOnlyWithinItsKernelSeries() {
+        VmId vm = World.vm(1);
+        hosts(ARM, ARM, ARM);
+        cpuWithKernel(1, "6.12", "ARM 0xd0c r3p1", "fp");
+        cpuWithKernel(2, "6.16", "ARM 0xd0c r3p1", "fp");
+        cpuWithKernel(3, "6.12", "ARM 0xd0c r3p1", "fp");
+        assertThat(world.request(new Request.AddVm(arm(1).withRequested(RequestedState.STOPPED))))
+                .isNull();
+        assertThat(world.request(new Request.StartVm(vm))).isNull();
+        world.until(10_000, () -> World.host(1).equals(world.runningOn(vm)));
+        world.run(1500);
+
+        assertThat(world.request(new Request.MoveVm(vm, World.host(2), true)))
+                .asString()
+                .contains("CPU_OTHER_KERNEL", "6.12", "6.16");
+        assertThat(CpuModelCheck.of(world.state).toString()).contains("6.16");
+        assertThat(world.request(new Request.MoveVm(vm, World.host(3), true))).isNull();
     }
 }

@@ -54,11 +54,11 @@ class CpuCompatibilityTest {
     }
 
     private static HostCpu debian12(String vendor, String models, String features) {
-        return new HostCpu(vendor, List.of(models.split(" ")), List.of(features.split(" ")), 7_002_022, 9_000_000);
+        return new HostCpu(vendor, List.of(models.split(" ")), List.of(features.split(" ")), 7_002_022, 9_000_000, "");
     }
 
     private static HostCpu debian13(String vendor, String models, String features) {
-        return new HostCpu(vendor, List.of(models.split(" ")), List.of(features.split(" ")), 10_000_013, 11_003_000);
+        return new HostCpu(vendor, List.of(models.split(" ")), List.of(features.split(" ")), 10_000_013, 11_003_000, "");
     }
 
     private void hosts(HostCpu... cpus) {
@@ -234,7 +234,7 @@ class CpuCompatibilityTest {
 
     @Test
     void anOlderAgentCountsForTheBaselineAndTakesGuests() {
-        hosts(ZEN_13, ZEN_13, new HostCpu("", ZEN_12.models(), ZEN_12.features(), 0, 0));
+        hosts(ZEN_13, ZEN_13, new HostCpu("", ZEN_12.models(), ZEN_12.features(), 0, 0, ""));
         assertThat(startOn(1, auto(1))).isEqualTo("EPYC-Rome,+avx2,+xsaves");
         done(live(3));
         arrivesAt(3);
@@ -261,7 +261,7 @@ class CpuCompatibilityTest {
         assertThat(refusal(live(2))).contains("several cores in a socket", "10.0.13");
         tell(1, ZEN_13);
         assertThat(refusal(live(2))).as("its QEMU is still the old one").contains("several cores in a socket");
-        tell(2, new HostCpu("AMD", ZEN_13.models(), ZEN_13.features(), 10_001_000, 11_010_000));
+        tell(2, new HostCpu("AMD", ZEN_13.models(), ZEN_13.features(), 10_001_000, 11_010_000, ""));
         done(live(2));
         arrivesAt(2);
 

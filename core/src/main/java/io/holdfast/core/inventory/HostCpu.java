@@ -10,8 +10,9 @@ import java.util.List;
  * @param models those that it can run whole, sorted
  * @param features those that a live migration can take along, sorted
  * @param qemuVersion as libvirt counts: 7.2.1 is 7002001; 0: not told
+ * @param kernelSeries such as 6.12; empty: not told, as on x86_64
  */
-public record HostCpu(String vendor, List<String> models, List<String> features, int qemuVersion, int libvirtVersion) {
+public record HostCpu(String vendor, List<String> models, List<String> features, int qemuVersion, int libvirtVersion, String kernelSeries) {
     private static final int MAJOR = 1_000_000;
     private static final int MINOR = 1000;
 
@@ -42,6 +43,11 @@ public record HostCpu(String vendor, List<String> models, List<String> features,
     /** A vendor that is not told may be any. */
     public boolean mayBeOf(String other) {
         return vendor.isEmpty() || other.isEmpty() || vendor.equals(other);
+    }
+
+    /** A series that is not told may be any. */
+    public boolean mayHaveKernelOf(HostCpu other) {
+        return kernelSeries.isEmpty() || other.kernelSeries.isEmpty() || kernelSeries.equals(other.kernelSeries);
     }
 
     /** From 10.0 on, QEMU tells libvirt of the feature {@code ht} in a socket with several cores. */

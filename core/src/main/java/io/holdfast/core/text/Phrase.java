@@ -110,6 +110,7 @@ public enum Phrase implements Wording {
     // Why a host's CPU can't take a running guest
     CPU_OTHER_VENDOR(
             "the guest runs on a CPU of {0}, and that host has one of {1}", "虚拟机运行在 {0} 的 CPU 上，而该主机使用 {1} 的 CPU"),
+    CPU_OTHER_KERNEL("the guest runs on Linux {0} and that host has Linux {1}, and on ARM64 each kernel series gives a guest other CPU registers", "虚拟机运行在 Linux {0} 上，而该主机使用 Linux {1}；在 ARM64 上，不同内核系列提供给虚拟机的 CPU 寄存器不同"),
     CPU_LACKS("that host lacks a part of the guest's CPU: {0}", "该主机缺少虚拟机 CPU 的部分特性：{0}"),
     CPU_SOCKETS(
             "a guest with several cores in a socket cannot cross between QEMU before 10 and from 10 on, and that host has {0}",

@@ -151,7 +151,7 @@ public final class AgentReports {
                 told.getModelsList(),
                 told.getFeaturesList(),
                 told.getQemuVersion(),
-                told.getLibvirtVersion());
+                told.getLibvirtVersion(), told.getKernelSeries());
     }
 
     private static List<GuestCpu.OfGuests> guestCpus(Report report) {

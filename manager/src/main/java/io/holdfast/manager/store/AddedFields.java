@@ -1,5 +1,6 @@
 package io.holdfast.manager.store;
 
+import io.holdfast.core.inventory.HostCpu;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Request.AdoptRuns.Forgotten;
@@ -46,6 +47,7 @@ final class AddedFields {
             Field.of(BackupPolicy.class, "keepDeletedDays", "0"),
             Field.of(BackupStatus.class, "firstMillis", "0"),
             Field.of(BackupStatus.class, "unfrozen", "false"),
+            Field.of(BackupStatus.class, "nearLimit", "false"),
             Field.of(ofFeature("vsphere.VsphereVm$FlatDisk"), "uuid", "\"\""),
             Field.of(ofFeature("vsphere.WavePlan"), "encrypted", "false"),
             Field.of(ofFeature("vsphere.Original"), "members", "[]"),
@@ -123,6 +125,7 @@ final class AddedFields {
             Field.of(Cluster.class, "architecture", "\"X86_64\""),
             Field.of(HostFacts.class, "architecture", "\"x86_64\""),
             Field.of(HostFacts.class, "cpu", "null"),
+            Field.of(HostCpu.class, "kernelSeries", "\"\""),
             Field.of(HostFacts.class, "cpuOfThisBoot", "false"),
             Field.of(Vm.class, "nestedVirtualization", "false"),
             Field.of(Vm.class, "cpu", "{\"shares\":100,\"reservationMillicores\":0}"),

@@ -14,8 +14,11 @@ import java.util.stream.Stream;
  *
  * @param name maker, part and revision, such as "HiSilicon 0xd01 r1p0"; of each kind, if the cores differ
  * @param features sorted; Linux lists those that all cores have
+ * @param kernelSeries such as 6.12. QEMU refuses a guest whose list of registers differs from that of this KVM
  */
-public record ArmCpu(String name, List<String> features) {
+public record ArmCpu(String name, List<String> features, String kernelSeries) {
+    private static final String KERNEL = " on Linux ";
+
     /** Hosts and saved memory are compared by name, so a further entry would part old agents from new ones. */
     private static final Map<String, String> MAKERS = Map.of(
             "0x41",
@@ -34,10 +37,10 @@ public record ArmCpu(String name, List<String> features) {
             "Ampere");
 
     public static ArmCpu ofHost() throws IOException {
-        return parse(Files.readString(Path.of("/proc/cpuinfo")));
+        return parse(Files.readString(Path.of("/proc/cpuinfo")), System.getProperty("os.version"));
     }
 
-    static ArmCpu parse(String cpuinfo) throws IOException {
+    static ArmCpu parse(String cpuinfo, String kernelRelease) throws IOException {
         Set<String> kinds = new TreeSet<>();
         for (String core : cpuinfo.strip().split("\n\n")) {
             if (core.contains("CPU implementer")) {
@@ -51,7 +54,8 @@ public record ArmCpu(String name, List<String> features) {
         }
         return new ArmCpu(
                 String.join(" + ", kinds),
-                Stream.of(field(cpuinfo, "Features").split(" ")).sorted().toList());
+                Stream.of(field(cpuinfo, "Features").split(" ")).sorted().toList(),
+ kernelRelease.replaceFirst("^(\\d+\\.\\d+).*", "$1"));
     }
 
     private static String field(String text, String key) throws IOException {
@@ -64,6 +68,11 @@ public record ArmCpu(String name, List<String> features) {
 
     /** As it is kept with saved memory. */
     public String saved() {
-        return name.replace(" ", "") + " host +" + String.join(" +", features);
+        return name.replace(" ", "") + " host +" + String.join(" +", features) + KERNEL + kernelSeries;
+    }
+
+    /** Whether memory that was saved on one CPU can be loaded on the other. Release 0.3.0 saved no kernel series. */
+    public static boolean fits(String saved, String here) {
+        return saved.equals(here) || here.startsWith(saved + KERNEL);
     }
 }

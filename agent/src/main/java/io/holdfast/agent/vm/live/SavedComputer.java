@@ -105,7 +105,7 @@ final class SavedComputer {
             if (Virt.is(domain)) {
                 // Such a guest can be given no other CPU than its host's.
                 String here = cpu(definition);
-                if (!saved.equals(here)) {
+                if (!ArmCpu.fits(saved, here)) {
                     throw new IllegalArgumentException(
                             "the memory was saved on the CPU " + saved + ", and this host's is " + here);
                 }

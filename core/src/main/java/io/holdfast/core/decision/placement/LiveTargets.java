@@ -177,6 +177,9 @@ public final class LiveTargets {
             return new Sentence(Phrase.CPU_OTHER_VENDOR, List.of(vendor, there.vendor()));
         }
         if (here != null && turn.cluster().architecture() == Architecture.AARCH64) {
+            if (!there.mayHaveKernelOf(here)) {
+                return new Sentence(Phrase.CPU_OTHER_KERNEL, List.of(here.kernelSeries(), there.kernelSeries()));
+            }
             // KVM knows no models there, so a guest has all that its host has.
             List<String> lost = there.lacking(here.features());
             return lost.isEmpty() ? null : new Sentence(Phrase.CPU_LACKS, List.of(ClusterCpus.some(lost)));
