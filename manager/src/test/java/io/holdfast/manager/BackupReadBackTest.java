@@ -36,6 +36,18 @@ class BackupReadBackTest extends BackupRoutesRig {
     }
 
     @Test
+    void vmWithNearlyTooManyBackupsHasAnAlarmUntilItsPolicyHasANewRepository() {
+        agents.repository.nearLimit = true;
+        send(200, "PUT", "/backup-policies/nightly", "{'repository': 'nas'}");
+        until(() -> text("/alarms").contains("alarm-vm-backup-limit"));
+
+        agents.repository.nearLimit = false;
+        send(200, "PUT", "/backup-repositories/next", ACCESS.replace("/mnt/nas", "/mnt/next") + "}");
+        send(200, "PUT", "/backup-policies/nightly", "{'repository': 'next'}");
+        until(() -> !text("/alarms").contains("alarm-vm-backup-limit"));
+    }
+
+    @Test
     void lineIsGreenOnlyAfterReadingBackAndASpoiltBackupIsMadeAgain() {
         agents.repository.slowCheck = true;
         agents.repository.unfrozen = true;

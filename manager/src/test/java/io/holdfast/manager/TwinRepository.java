@@ -57,6 +57,7 @@ final class TwinRepository {
     final List<PinBackup> pins = new CopyOnWriteArrayList<>();
     volatile boolean slowCheck;
     volatile boolean unfrozen;
+    volatile boolean nearLimit;
     volatile String restic = "0.18.0";
     /** The ids of backups, which stand for their snapshots here. */
     private final Set<String> spoilt = ConcurrentHashMap.newKeySet();
@@ -123,7 +124,7 @@ final class TwinRepository {
                         .setDigest("d")
                         .setEncrypted(work.getTake().getDisksList().stream()
                                 .anyMatch(disk -> !KeyIds.of(disk.getVolume()).isEmpty()))
-                        .setFreezeFailed(unfrozen)
+                        .setFreezeFailed(unfrozen).setNearLimit(nearLimit)
                         .setSignature(asked.getSignature())
                         .build();
                 underWay.put(backup.getBackupId(), work.getTake());

@@ -83,6 +83,7 @@ final class BackupWriter {
 
     StoredBackup write() throws IOException, InterruptedException, Hypervisor.Failure {
         Catalogue before = Catalogue.read(restic, Catalogue.vmTag(asked.getBackup()));
+        backup.setNearLimit(before.nearLimit());
         manifest.add("definition", JsonParser.parseString(asked.getDefinition()));
         List<Disk> live = asked.getDisksList().stream()
                 .filter(disk -> asked.getRun() != 0 && !disk.getReadOnly())

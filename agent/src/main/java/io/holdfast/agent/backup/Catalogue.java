@@ -57,6 +57,8 @@ final class Catalogue {
     private static final int PART_SNAPSHOTS = 4000;
     /** About 10 MB of the agent's small heap. */
     private static final int MOST_SNAPSHOTS = 20_000;
+    /** A prune reads a VM's snapshots together with a part's share of the others. */
+    private static final int MANY_SNAPSHOTS = (MOST_SNAPSHOTS - PART_SNAPSHOTS) * 3 / 4;
     /** A younger layer without a manifest may belong to a backup that another cluster is making. */
     private static final Duration ORPHAN_AGE = Duration.ofDays(2);
 
@@ -326,6 +328,10 @@ final class Catalogue {
     /** Restic's id of a layer that the repository {@link #holds}. */
     String snapshotOf(String layer) {
         return Objects.requireNonNull(layers.get(layer)).snapshot();
+    }
+
+    boolean nearLimit() {
+        return entries.size() + layers.size() >= MANY_SNAPSHOTS;
     }
 
     List<Entry> entries() {

@@ -124,6 +124,9 @@ public record BackupPolicy(
         if (status.unfrozen()) {
             alarms.add(new Alarm(Message.ALARM_VM_BACKUP_UNFROZEN, id, List.of(vm.name(), name), status.takenMillis()));
         }
+        if (status.nearLimit()) {
+            alarms.add(new Alarm(Message.ALARM_VM_BACKUP_LIMIT, id, List.of(vm.name(), name), status.takenMillis()));
+        }
         if (testEveryDays > 0 && status.test().failed()) {
             alarms.add(new Alarm(
                     Message.ALARM_RESTORE_TEST,

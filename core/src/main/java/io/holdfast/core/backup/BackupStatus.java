@@ -10,6 +10,7 @@ package io.holdfast.core.backup;
  * @param test the last restore test
  * @param firstMillis when the first backup was taken; 0 also for one that is older than this field
  * @param unfrozen the guest has an agent, and was not frozen for the last backup all the same
+ * @param nearLimit at the last backup, the VM had nearly as many as a repository can hold of one VM
  */
 public record BackupStatus(
         String location,
@@ -19,7 +20,7 @@ public record BackupStatus(
         Attempt backup,
         Attempt test,
         long firstMillis,
-        boolean unfrozen) {
+        boolean unfrozen, boolean nearLimit) {
     /** One try. An empty failure means that it has not failed. */
     public record Attempt(long atMillis, String failure) {
         /** Whether it has failed. */
@@ -30,19 +31,23 @@ public record BackupStatus(
 
     /** Of a VM that a policy covers from now on. */
     public static BackupStatus fresh(String location, long nowMillis) {
-        return new BackupStatus(location, nowMillis, "", 0, new Attempt(0, ""), new Attempt(0, ""), 0, false);
+        return new BackupStatus(location, nowMillis, "", 0, new Attempt(0, ""), new Attempt(0, ""), 0, false, false);
     }
 
     /** After a backup. */
     public BackupStatus taken(String id, long millis, boolean freezeFailed) {
         long first = backupId.isEmpty() ? millis : Math.min(firstMillis, millis);
-        return new BackupStatus(location, sinceMillis, id, millis, new Attempt(millis, ""), test, first, freezeFailed);
+        return new BackupStatus(location, sinceMillis, id, millis, new Attempt(millis, ""), test, first, freezeFailed, nearLimit);
+    }
+
+    public BackupStatus withNearLimit(boolean near) {
+        return new BackupStatus(location, sinceMillis, backupId, takenMillis, backup, test, firstMillis, unfrozen, near);
     }
 
     /** After a backup has failed. */
     public BackupStatus failed(long millis, String why) {
         return new BackupStatus(
-                location, sinceMillis, backupId, takenMillis, new Attempt(millis, why), test, firstMillis, unfrozen);
+                location, sinceMillis, backupId, takenMillis, new Attempt(millis, why), test, firstMillis, unfrozen, nearLimit);
     }
 
     /** After a restore test; an empty failure means that it has passed. */
@@ -55,6 +60,6 @@ public record BackupStatus(
                 backup,
                 new Attempt(millis, failure),
                 firstMillis,
-                unfrozen);
+                unfrozen, nearLimit);
     }
 }
