@@ -46,6 +46,7 @@ public record BackupTasks(
         RepositoryClient client,
         BackupQueue queue,
         BrokenBackups broken,
+        Predicate<VmId> uncustomized,
         LongSupplier wallMillis,
         Workers workers) {
     /** So many references fit into one command. The next prune takes the rest. */
@@ -88,7 +89,7 @@ public record BackupTasks(
                         .setVmName(vm.name())
                         .setPolicy(policy == null ? "" : policy.name()))
                 .setRun(live == null ? 0 : live.servingRun())
-                .setDefinition(VmDefinition.of(state, vm))
+                .setDefinition(VmDefinition.of(state, vm, uncustomized.test(id)))
                 .setFull(full)
                 .setBytesPerSecond(policy == null ? 0 : policy.bytesPerSecond());
         vm.disks().forEach(disk -> take.addDisks(AgentCommands.disk(disk)));

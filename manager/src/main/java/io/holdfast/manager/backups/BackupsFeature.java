@@ -1,5 +1,6 @@
 package io.holdfast.manager.backups;
 
+import io.holdfast.manager.customization.Customizer;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.readiness.ReadinessDesk;
@@ -23,6 +24,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
                 client,
                 queue,
                 new BrokenBackups(records, client, frame.workers()::nanos),
+                vm -> Customizer.unfinished(frame.ledger(), vm),
                 frame::wallMillis,
                 frame.workers());
         RestoreTests tests =

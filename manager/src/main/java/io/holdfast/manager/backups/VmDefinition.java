@@ -125,10 +125,15 @@ public final class VmDefinition {
         return backup.getIncremental() || backup.getReadBytes() >= whole ? 0 : backup.getReadBytes();
     }
 
+    /** For a replica. It follows its original's disks, and so also a later customization. */
     public static String of(State state, Vm present) {
+        return of(state, present, false);
+    }
+
+    static String of(State state, Vm present, boolean uncustomized) {
         ObjectNode json = described(state, present.atNextStart());
         ObjectNode belongings = json.putObject(Inheritance.BELONGINGS);
-        Belonging.of(state, present).forEach((kind, all) -> all.forEach(belongings.putArray(Texts.code(kind))::add));
+        Belonging.of(state, present, uncustomized).forEach((kind, all) -> all.forEach(belongings.putArray(Texts.code(kind))::add));
         ArrayNode filters = json.putArray(Inheritance.FILTERS);
         for (VmFilters.Filter filter : VmFilters.of(state, present)) {
             ObjectNode group = filters.addObject().put("network", filter.network());

@@ -34,6 +34,11 @@ public record Customization(
         return new Customization(windows, hostName, domain, address, other, stage, sinceMillis, failure);
     }
 
+    /** The guest may still have the name and address of what it was copied from. */
+    boolean unfinished() {
+        return stage == Stage.WAITING || stage == Stage.FAILED;
+    }
+
     Customization at(Stage next, long wallMillis, @Nullable Words why) {
         return new Customization(windows, hostName, domain, address, iso, next, wallMillis, why);
     }

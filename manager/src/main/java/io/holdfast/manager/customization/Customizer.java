@@ -1,5 +1,6 @@
 package io.holdfast.manager.customization;
 
+import io.holdfast.manager.store.Ledger;
 import io.holdfast.api.Api;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
@@ -111,6 +112,15 @@ public final class Customizer {
             records.store(List.of(
                     KIND.row(vm.value(), wanted == null ? null : wanted.at(Stage.WAITING, frame.wallMillis(), null))));
         }
+    }
+
+    /** For other features. It reads the database. */
+    public static boolean unfinished(Ledger ledger, VmId vm) {
+        return KIND.read(ledger).get(vm.value()) instanceof Customization stored && stored.unfinished();
+    }
+
+    public boolean unfinished(VmId vm) {
+        return find(vm).filter(Customization::unfinished).isPresent();
     }
 
     private Optional<Customization> find(VmId vm) {

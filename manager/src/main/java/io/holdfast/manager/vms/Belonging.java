@@ -39,6 +39,7 @@ public enum Belonging {
     TAGS(
             "{0} lacks the original's tags ({1}). Backup policies and roles for these tags do not cover it.",
             "{0} 没有原虚拟机的标签（{1}）。针对这些标签的备份策略和角色不适用于它。"),
+    CUSTOMIZATION("The original of {0} had not been customized yet. So {0} may have the host name, address and keys of the template. Set them in the guest before you connect it to a network.", "{0} 的原虚拟机当时尚未完成自定义，因此 {0} 可能仍使用模板的主机名、地址和密钥。请先在客户机中修改，再将其接入网络。"),
     NOTES("{0} lacks the original's notes and contact.", "{0} 没有原虚拟机的备注和联系人。");
 
     private static final String WITHHELD = "…";
@@ -59,6 +60,15 @@ public enum Belonging {
             if (!things.isEmpty()) {
                 all.put(kind, things);
             }
+        }
+        return all;
+    }
+
+    /** The same with what only the manager knows: whether its customization is still to come. */
+    public static Map<Belonging, List<String>> of(State state, Vm vm, boolean uncustomized) {
+        Map<Belonging, List<String>> all = of(state, vm);
+        if (uncustomized) {
+            all.put(CUSTOMIZATION, List.of(""));
         }
         return all;
     }
@@ -117,6 +127,7 @@ public enum Belonging {
             case DEVICES -> vm.atNextStart().hardware().devices().passthrough().stream();
             case SEED -> oneIf(vm.disks().stream().anyMatch(disk -> disk.id().equals(NewVm.SEED)));
             case TAGS -> vm.tags().stream();
+            case CUSTOMIZATION -> Stream.empty();
             case NOTES -> oneIf(!vm.notes().isEmpty() || !vm.contact().isEmpty());
         };
     }

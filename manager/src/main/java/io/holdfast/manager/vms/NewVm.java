@@ -1,5 +1,6 @@
 package io.holdfast.manager.vms;
 
+import java.util.function.Predicate;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.cpu.CpuAllocation;
@@ -66,7 +67,7 @@ public final class NewVm {
     private final List<Volume> copies = new ArrayList<>();
     private Request.@Nullable AddSnapshot snapshot;
     private final List<Words> doubts = new ArrayList<>();
-    private Map<Belonging, List<String>> ofOriginal = Map.of();
+    private @Nullable Vm cloned;
     private @Nullable Customization customization;
     private Vm vm;
 
@@ -200,7 +201,10 @@ public final class NewVm {
     }
 
     /** What a clone lacks of its original, and what was asked for but is unwise. */
-    List<Words> warnings() {
+    List<Words> warnings(Predicate<VmId> uncustomized) {
+        Map<Belonging, List<String>> ofOriginal = cloned == null
+                ? Map.of()
+                : Belonging.of(state, cloned, customization == null && uncustomized.test(cloned.id()));
         List<Words> lacking =
                 Belonging.lacking(ofOriginal, state, vm, Rights.present().sees(state));
         return Stream.concat(lacking.stream(), doubts.stream()).toList();
@@ -249,7 +253,7 @@ public final class NewVm {
                 VmOperations.require(state, VmOperation.CLONE, original);
             }
             snapshot = CloneSnapshots.wanted(state, original, id);
-            ofOriginal = Belonging.of(state, original);
+            cloned = original;
         }
         if (model != null) {
             clone(model, fields, disks);

@@ -1,5 +1,6 @@
 package io.holdfast.manager.vms;
 
+import io.holdfast.manager.problem.Words;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
@@ -150,11 +151,12 @@ public final class VmRoutes {
         loop.previewLimits(List.of(new Request.AddVm(seen)));
         Vm vm = asked.needsKey() ? asked.useKey(works.keys().create(id.value()), seen) : seen;
         customizer.expect(id, asked.customization());
+        List<Words> warnings = asked.warnings(customizer::unfinished);
         if (snapshot == null) {
-            creations.add(context, loop, vm, asked);
+            creations.add(context, loop, vm, asked, warnings);
         } else {
             SnapshotWorks.Store store = (cause, request) -> writes.carryOut(context, loop, cause, request);
-            clones.with(loop, store, snapshot, () -> creations.add(context, loop, vm, asked));
+            clones.with(loop, store, snapshot, () -> creations.add(context, loop, vm, asked, warnings));
         }
     }
 
