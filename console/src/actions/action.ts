@@ -6,6 +6,7 @@ export interface Thing {
   id: string;
   name: string;
   displayName?: string;
+  state?: string;
 }
 
 /** What a person can do with a thing. One list for each kind of thing feeds its page, its rows and the right click. */
@@ -30,6 +31,8 @@ export interface Action<T> {
   whyNot?: (thing: T, words: Words) => string | null;
   /** Of a VM: names in the manager's table of operations. It is disabled if that refuses them all. */
   operations?: string[];
+  /** Stands in for the table where the manager was not asked, as for a large selection. */
+  whyNotUnasked?: (thing: T, words: Words) => string | null;
   /** An action has one of `run`, `link` and `Dialog`. `run` is called for each thing, and its outcome is shown. */
   run?: (thing: T) => Promise<unknown>;
   /** The question before `run`. */
@@ -60,15 +63,18 @@ export function offers<T extends Thing>(
   things: readonly T[],
   who: Identity | null | undefined,
   words: Words,
-  judge?: (thing: T, ...operations: string[]) => Verdict,
+  judge?: (thing: T, ...operations: string[]) => Verdict | undefined,
 ): Offer<T>[] {
   return actions.flatMap((action) => {
     if (things.length > 1 && !action.isForMany) return [];
-    const { role, scope, place = (thing: T) => placeOf(thing, scope), isShown, whyNot } = action;
+    const { role, scope, place = (thing: T) => placeOf(thing, scope), isShown, whyNot, whyNotUnasked } = action;
     const shown = things.filter((thing) => (isShown?.(thing) ?? true) && (!role || may(who, role, place(thing))));
     if (shown.length === 0) return [];
     const verdict = (thing: T) => judge?.(thing, ...(action.operations ?? []));
-    const reasons = shown.map((thing) => whyNot?.(thing, words) ?? verdict(thing)?.whyNot ?? null);
+    const reasons = shown.map((thing) => {
+      const told = verdict(thing);
+      return whyNot?.(thing, words) ?? (told ? told.whyNot : whyNotUnasked?.(thing, words)) ?? null;
+    });
     const ready = shown.filter((_, index) => reasons[index] === null);
     const warning = ready.map((thing) => verdict(thing)?.warning).find(Boolean);
     return [{ action, things: ready, warning, whyNot: ready.length ? null : (reasons[0] ?? null) }];

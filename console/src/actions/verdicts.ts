@@ -9,7 +9,6 @@ const mostAsked = 25;
 const patienceMillis = 1500;
 const refreshMillis = 3000;
 
-/** Without an answer nothing is disabled. */
 async function ask(vm: string): Promise<[string, Schemas["VmOperation"][]]> {
   const signal = AbortSignal.timeout(patienceMillis);
   const answer = await client.GET("/vms/{vm}/operations", { params: { path: { vm } }, signal }).catch(() => undefined);
@@ -20,20 +19,24 @@ async function ask(vm: string): Promise<[string, Schemas["VmOperation"][]]> {
 export function useVerdicts(vms: readonly Thing[], place: "bar" | "menu" | "dialog") {
   const words = useWords();
   const formats = useFormats();
-  const ids = vms.length > mostAsked ? [] : vms.map(({ id }) => id);
+  const asked = vms.length > mostAsked ? [] : vms;
+  const ids = asked.map(({ id }) => id);
   const { data, isLoading } = useQuery({
-    queryKey: ["vm-operations", place, ids],
+    queryKey: ["vm-operations", place, ids, place === "bar" ? asked.map(({ state }) => state) : []],
     queryFn: async () => Object.fromEntries(await Promise.all(ids.map(ask))),
     enabled: ids.length > 0,
     refetchInterval: refreshMillis,
     gcTime: 0,
   });
-  const judge = (vm: Thing, ...ways: string[]): Verdict => {
+  const judge = (vm: Thing, ...ways: string[]): Verdict | undefined => {
     const all = data?.[vm.id]?.filter(({ operation }) => ways.includes(operation)) ?? [];
     const told = all.find(({ verdict }) => verdict !== "refused") ?? all.at(-1);
-    const condition = told?.condition ? formats.text(told.condition.text) : "";
-    if (told?.verdict === "refused") return { whyNot: condition };
-    return told?.verdict === "ends-work" ? { warning: words.t("actions.endsWork", { condition }) } : {};
+    if (!told) return undefined;
+    const condition = told.condition ? formats.text(told.condition.text) : "";
+    if (told.verdict === "refused") {
+      return { whyNot: told.condition?.code === "running" ? words.t("vmAction.mustBeOff") : condition };
+    }
+    return told.verdict === "ends-work" ? { warning: words.t("actions.endsWork", { condition }) } : {};
   };
   return { judge, isLoading };
 }

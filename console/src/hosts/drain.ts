@@ -1,6 +1,5 @@
 import { adaptVm } from "../api/adapt";
 import type { Schemas } from "../api/client";
-import { againstLiveMigration } from "../vms/restrictions";
 
 /** `maintenance` moves the VMs away, and `closed` only keeps new ones out. */
 export type Work = "maintenance" | "closed" | "reboot" | "shutdown";
@@ -8,7 +7,8 @@ export type Fate = "stay" | "migrate" | "cold" | "blocks" | "failover" | "freeze
 
 function wayOut(vm: Schemas["Vm"]): Fate {
   if (vm.liveMigration === false) return "cold";
-  if (!againstLiveMigration(adaptVm(vm))) return "migrate";
+  const { sharesDisks, hasPassthrough } = adaptVm(vm);
+  if (!sharesDisks && !hasPassthrough) return "migrate";
   return vm.mayPowerOff ? "cold" : "blocks";
 }
 

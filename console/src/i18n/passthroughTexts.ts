@@ -28,7 +28,6 @@ export const passthroughEn = {
   removeMeans: "A running guest keeps the device until it is shut down.",
   atStart: "Assigned at the next start",
   leaves: "Removed at the next start",
-  onlyCold: "A VM with a passthrough device has no live migration.",
 };
 
 export const passthroughZh: typeof passthroughEn = {
@@ -60,5 +59,4 @@ export const passthroughZh: typeof passthroughEn = {
   removeMeans: "运行中的客户机会保留该设备，直到关机。",
   atStart: "下次启动时分配",
   leaves: "下次启动时移除",
-  onlyCold: "带直通设备的虚拟机不能热迁移。",
 };

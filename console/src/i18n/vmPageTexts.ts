@@ -87,6 +87,7 @@ export const vmPageEn = {
   vmMove: {
     to: "Migrate to {{host}}",
     liveMeans: "The guest goes on running while its memory is copied to the new host.",
+    onlyCold: "{{condition}}, so a live migration is not possible.",
     coldMeans:
       "The guest is shut down, and started on the new host. If it takes longer than its time to shut down, its power is cut.",
     cold: "Stop and start it, instead of a live migration",
@@ -171,7 +172,6 @@ export const vmPageEn = {
     reservationsMean: "For Windows failover clusters and fence_scsi. Choose the same in each VM.",
     with: "shared with",
     notWith: "Not possible for a VM with a shared disk",
-    onlyCold: "A VM with a shared disk has no live migration.",
     danger: "Only for cluster software. Two guests that mount a plain file system destroy it.",
     first:
       "The VM must be off for its first shared disk. From then on it has no live migration, snapshots, backups or replication.",
@@ -321,6 +321,7 @@ export const vmPageZh: typeof vmPageEn = {
   vmMove: {
     to: "迁移到 {{host}}",
     liveMeans: "内存复制到新主机期间，客户机保持运行。",
+    onlyCold: "{{condition}}，因此无法热迁移。",
     coldMeans: "客户机将关机，再在新主机上启动；超过关机宽限时间则强制断电。",
     cold: "停止后再启动，不使用热迁移",
     free: "空闲内存",
@@ -403,7 +404,6 @@ export const vmPageZh: typeof vmPageEn = {
     reservationsMean: "用于 Windows 故障转移群集和 fence_scsi。每台虚拟机的选择必须一致。",
     with: "共用的虚拟机：",
     notWith: "带共享磁盘的虚拟机不支持此操作",
-    onlyCold: "带共享磁盘的虚拟机不能热迁移。",
     danger: "仅供集群软件使用。两个客户机同时挂载普通文件系统会将其损坏。",
     first: "添加第一块共享磁盘时虚拟机必须关机。此后它不能热迁移，也不能使用快照、备份和复制。",
     new: "新建磁盘",

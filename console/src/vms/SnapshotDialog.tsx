@@ -31,7 +31,7 @@ export function SnapshotDialog(props: DialogProps<Vm>) {
   const runs = props.things.some(({ state }) => state === "running");
   const running = props.things.filter(({ state }) => state === "running");
   const { judge } = useVerdicts(running, "dialog");
-  const noMemory = running.map((vm) => judge(vm, "memory-snapshot").whyNot).find(Boolean);
+  const noMemory = running.map((vm) => judge(vm, "memory-snapshot")?.whyNot).find(Boolean);
   return (
     <VmDialog<Vm, Labels & { memory?: boolean }>
       {...props}

@@ -8,6 +8,7 @@ import { show } from "../testing/render";
 import { apiVm } from "../testing/samples";
 import "../actions/Question";
 import { ExportDialog } from "./ExportDialog";
+import { MoveDialog } from "./MoveDialog";
 import { RestartDialog } from "./RestartDialog";
 import { SnapshotDialog } from "./SnapshotDialog";
 import { vmActions } from "./vmActions";
@@ -112,6 +113,31 @@ it.each([
   await show(<ActionBar actions={asButtons} things={[web1]} />);
   const isDisabled = (key: string) => document.querySelector<HTMLButtonElement>(`[data-action="${key}"]`)?.disabled;
   await waitFor(() => expect(["snapshot", "suspend", "backUp", "clone"].filter(isDisabled)).toEqual([button]));
+});
+
+const refusing = (operation: string, code: string, en: string) =>
+  vi.stubGlobal("fetch", async (request: Request) => {
+    const refusal = { operation, verdict: "refused", condition: { code, text: { en, zh: en } } };
+    return Response.json({ items: request.url.endsWith("/operations") ? [refusal] : [], total: 0 });
+  });
+
+it.each([
+  ["shared-disk", "It has a shared disk", "It has a shared disk"],
+  ["running", "It runs", "Shut it down first"],
+])("the table's reason %s goes before the power state", async (code, condition, shown) => {
+  refusing("ova-export", code, condition);
+  signIn("operator");
+  await show(<ActionBar actions={asButtons} things={[web1]} />);
+  fireEvent.mouseEnter(screen.getByText("Export as OVA").closest("button") as HTMLElement);
+  await waitFor(() => expect(screen.getByRole("tooltip").textContent).toBe(shown));
+});
+
+it("a VM whose live migration the table refuses is offered only a cold one", async () => {
+  refusing("live-migration", "cold-only", "Its live migration is switched off");
+  await show(<MoveDialog things={[web1]} onClose={() => {}} />);
+  await screen.findByText(/switched off, so a live migration is not possible/);
+  const cold = screen.getByRole<HTMLInputElement>("checkbox");
+  expect([cold.checked, cold.disabled]).toEqual([true, true]);
 });
 
 const large = { ...web1, memoryBytes: 64 * 2 ** 30 };

@@ -31,7 +31,6 @@ import type { Vm } from "../model/types";
 import { bulkActions } from "./bulkActions";
 import { MemoryPause } from "./MemoryPause";
 import { warned } from "./reserveWarning";
-import { againstLiveMigration } from "./restrictions";
 import { mayChange, mayPlace, mayUse } from "./rights";
 
 const namesShown = 10;
@@ -121,7 +120,7 @@ export const powerActions: Action<Vm>[] = [
     group: "power",
     isForMany: true,
     isShown: mayUse,
-    whyNot: needs((vm) => hasGuest(vm) && vm.isWanted, "notRunning"),
+    whyNotUnasked: needs((vm) => hasGuest(vm) && vm.isWanted, "notRunning"),
     Dialog: lazy(async () => ({ default: (await import("./RestartDialog")).RestartDialog })),
   },
   {
@@ -157,7 +156,7 @@ export const powerActions: Action<Vm>[] = [
     isDanger: true,
     isForMany: true,
     isShown: mayUse,
-    whyNot: needs(hasGuest, "notRunning"),
+    whyNotUnasked: needs(hasGuest, "notRunning"),
     ask: asks("reset"),
     run: async (vm) => unwrap("reset", await client.POST("/vms/{vm}/actions/reset", at(vm))),
   },
@@ -183,7 +182,7 @@ export const vmActions: Action<Vm>[] = [
     group: "power",
     isForMany: true,
     isShown: mayUse,
-    whyNot: needs(isRunning, "notRunning"),
+    whyNotUnasked: needs(isRunning, "notRunning"),
     ask: (vms, words) => {
       const { title, consequences } = asks("suspend", "suspend")(vms, words);
       return {
@@ -249,10 +248,10 @@ export const vmActions: Action<Vm>[] = [
     operations: ["live-migration", "cold-migration"],
     icon: <SwapOutlined />,
     group: "move",
-    isPrimary: (vm) => isRunning(vm) && !againstLiveMigration(vm),
+    isPrimary: isRunning,
     isForMany: true,
     isShown: mayPlace,
-    whyNot: needs(isRunning, "moveOff"),
+    whyNotUnasked: needs(isRunning, "moveOff"),
     Dialog: lazy(async () => ({ default: (await import("./MoveDialog")).MoveDialog })),
   },
   {
@@ -280,7 +279,8 @@ export const vmActions: Action<Vm>[] = [
     icon: <FileAddOutlined />,
     group: "keep",
     isShown: mayPlace,
-    whyNot: (vm, words) => needs(isOff, "mustBeOff")(vm, words) ?? (vm.disks ? null : words.t("vmAction.noDisk")),
+    whyNot: needs((vm) => !!vm.disks, "noDisk"),
+    whyNotUnasked: needs(isOff, "mustBeOff"),
     Dialog: lazy(async () => ({ default: (await import("./CloneVm")).TemplateDialog })),
   },
   {
@@ -289,7 +289,7 @@ export const vmActions: Action<Vm>[] = [
     icon: <DownloadOutlined />,
     group: "keep",
     isShown: mayPlace,
-    whyNot: needs(isOff, "mustBeOff"),
+    whyNotUnasked: needs(isOff, "mustBeOff"),
     Dialog: lazy(async () => ({ default: (await import("./ExportDialog")).ExportDialog })),
   },
   {
@@ -299,7 +299,7 @@ export const vmActions: Action<Vm>[] = [
     group: "keep",
     isForMany: true,
     isShown: (vm) => mayPlace(vm) && vm.encryption !== "full",
-    whyNot: needs(isOff, "mustBeOff"),
+    whyNotUnasked: needs(isOff, "mustBeOff"),
     ask: asks("encrypt", "encryption"),
     run: async (vm) => unwrap("encrypt", await client.POST("/vms/{vm}/actions/encrypt", at(vm))),
   },
@@ -322,7 +322,7 @@ export const vmActions: Action<Vm>[] = [
     role: "operator",
     scope: "folder",
     isShown: (vm) => !(vm.isReplica && vm.recoveryPlan),
-    whyNot: needs(isOff, "mustBeOff"),
+    whyNotUnasked: needs(isOff, "mustBeOff"),
     Dialog: lazy(async () => ({ default: (await import("./DeleteDialog")).DeleteDialog })),
   },
 ];
