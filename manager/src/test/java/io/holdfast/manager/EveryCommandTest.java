@@ -181,7 +181,7 @@ class EveryCommandTest {
                         () -> assertThat(people.faults).isEmpty(),
                         () -> assertThat(people.haveChanged)
                                 .containsExactly(
-                                        Person.TAG_OPERATOR, Person.CLUSTER_OPERATOR, Person.CLUSTER_ADMINISTRATOR));
+                                        Person.CLUSTER_FENCER, Person.TAG_OPERATOR, Person.FOLDER_OPERATOR, Person.CLUSTER_OPERATOR, Person.CLUSTER_ADMINISTRATOR));
             }
         });
     }

@@ -20,7 +20,11 @@ final class ScopedPeople {
     enum Person {
         /** No VM has this tag. */
         OUTSIDER("operator@default/other"),
+        CLUSTER_VIEWER("viewer@default"),
+        CLUSTER_FENCER("fencer@default"),
         TAG_OPERATOR("operator@default/shop"),
+        /** The VM with the tag lies in this folder. */
+        FOLDER_OPERATOR("operator@default:/team"),
         CLUSTER_OPERATOR("operator@default"),
         CLUSTER_ADMINISTRATOR("administrator@default");
 
@@ -46,10 +50,16 @@ final class ScopedPeople {
     final List<String> faults = new ArrayList<>();
 
     private final Typist typist;
+    private final String folder;
     private final Map<Person, String> tokens = new EnumMap<>(Person.class);
 
     ScopedPeople(Typist typist) {
         this.typist = typist;
+        folder = typist.manager
+                .post("/folders", "{\"name\": \"team\"}")
+                .body()
+                .required("id")
+                .asText();
         for (Person person : Person.values()) {
             String holder = "{\"name\": \"%s\", \"roles\": [\"%s\"]}".formatted(person.actor(), person.role);
             JsonNode made = typist.manager.post("/tokens", holder).body();
@@ -63,6 +73,7 @@ final class ScopedPeople {
         if (!command.codes.contains(0) || command.line.matches("(login|logout)\\b.*")) {
             return null;
         }
+        fileTheShop();
         for (Map.Entry<Person, String> token : tokens.entrySet()) {
             Person person = token.getKey();
             Map<String, JsonNode> before = vmSettings();
@@ -80,6 +91,15 @@ final class ScopedPeople {
             if (person == Person.TAG_OPERATOR && changed && !before.equals(vmSettings())) {
                 fault(person, command, "changes the settings of a VM", text);
             }
+            if (person == Person.CLUSTER_VIEWER && changed) {
+                fault(person, command, "changes something", text);
+            }
+            if (person == Person.CLUSTER_FENCER && changed && !command.line.matches("vm (fence|release) .*")) {
+                fault(person, command, "changes more than a fence", text);
+            }
+            if (person == Person.FOLDER_OPERATOR && changed && !outside(before).equals(outside(vmSettings()))) {
+                fault(person, command, "changes a VM outside the folder", text);
+            }
             if (changed) {
                 haveChanged.add(person);
             }
@@ -89,6 +109,24 @@ final class ScopedPeople {
             }
         }
         return null;
+    }
+
+    private void fileTheShop() {
+        vmSettings().forEach((id, vm) -> {
+            if (vm.path("name").asText().equals("web") && !inFolder(vm)) {
+                typist.manager.send("PATCH", "/vms/" + id, "{\"folder\": \"/team\"}");
+            }
+        });
+    }
+
+    private boolean inFolder(JsonNode vm) {
+        return vm.path("folder").toString().contains(folder);
+    }
+
+    private Map<String, JsonNode> outside(Map<String, JsonNode> vms) {
+        Map<String, JsonNode> rest = new TreeMap<>(vms);
+        rest.values().removeIf(this::inFolder);
+        return rest;
     }
 
     private void fault(Person person, Trials.Command command, String what, String text) {
