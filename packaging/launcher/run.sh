@@ -83,7 +83,7 @@ lab_packages() {
   case " $* " in " bench sites "*"--installed"*) echo installation ;; esac
   case " $* " in " bench setups "* | " run ceph-life "* | " run offline "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
   case " $* " in *[\ =]"outlets "*) echo outlets ;; esac
-  case " $* " in *" --storage ceph "* | *" --storage=ceph "* | *" --pairs "*) echo ceph ;; esac
+  case " $* " in *" --storage ceph "* | *" --storage=ceph "* | *" --pairs "* | " run remedies "*) echo ceph ;; esac
   case " $* " in *" --storage san "* | *" --storage=san "*) echo storage ;; esac
   case " $* " in " bench management "* | *" --management pair "* | *" --management=pair "*) echo management ;; esac
 }

@@ -1,5 +1,7 @@
 package io.holdfast.core;
 
+import io.holdfast.core.text.Message;
+import io.holdfast.core.ceph.PoolRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.ceph.PoolDisk;
@@ -75,5 +77,17 @@ class PoolDisksTest {
     void onlyOneHostCanBeInRepair() {
         assertThat(pool("a:down a:9 b:9 c:9").onlyDamagedHost()).contains("a");
         assertThat(pool("a:down a:9 b:down b:9 c:9").onlyDamagedHost()).isEmpty();
+    }
+
+    @Test
+    void aFailingDiskIsAnAlarmUntilItIsTakenOut() {
+        List<PoolDisk> disks = new ArrayList<>(pool("a:9 b:9 c:9").disks());
+        PoolDisk failing = new PoolDisk(3, "a", "", true, true, false, 100, 9L, PoolDisk.Health.FAILING, "S3");
+        disks.add(failing);
+        assertThat(new PoolDisks("fast", disks, 3).breaches())
+                .extracting(PoolRules.Breach::message)
+                .containsExactly(Message.ALARM_CEPH_DISK_FAILING);
+        disks.remove(failing);
+        assertThat(new PoolDisks("fast", disks, 3).breaches()).isEmpty();
     }
 }

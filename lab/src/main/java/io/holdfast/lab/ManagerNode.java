@@ -26,6 +26,7 @@ public final class ManagerNode implements Management {
     private Optional<Machine> machine = Optional.empty();
     private Optional<Process> manager = Optional.empty();
     private List<String> variables = List.of();
+    private int heapMebibytes = Programs.MANAGER_HEAP_MEBIBYTES;
 
     ManagerNode(LabPaths paths, Fabric fabric, Programs programs, boolean guarded) {
         this(paths, fabric, programs, guarded, ADDRESS, paths.manager());
@@ -85,6 +86,11 @@ public final class ManagerNode implements Management {
         variables = List.of(more);
     }
 
+    /** From its next start on. */
+    synchronized void heap(int mebibytes) {
+        heapMebibytes = mebibytes;
+    }
+
     /** Switches the machine on and starts the manager. Does nothing when it runs. */
     @Override
     public synchronized void start() {
@@ -96,7 +102,7 @@ public final class ManagerNode implements Management {
         if (last == ADDRESS) {
             RootKey.give(folder.resolve("state"));
         }
-        List<String> command = new ArrayList<>(programs.manager(made(temporary)));
+        List<String> command = new ArrayList<>(programs.manager(made(temporary), heapMebibytes));
         command.addAll(1, variables);
         command.addAll(List.of("--state", folder.resolve("state").toString()));
         command.addAll(List.of("--listen", "0.0.0.0:" + REST_PORT));

@@ -87,6 +87,8 @@ final class PlanesBench implements Callable<Integer> {
                 EncryptionStory.Run.class,
                 FirmwareStory.Run.class,
                 SelftestStory.Run.class,
+                RemediesStory.Run.class,
+                AgedStory.Run.class,
                 CephLifeStory.class,
                 OfflineStory.class,
                 HealingStory.class,

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** How the lab starts Holdfast's own programs, out of the folder that {@code holdfast.home} names. */
 final class Programs {
+    /** The lab's machine is large, but each of its management nodes has only a small share of it. */
+    static final int MANAGER_HEAP_MEBIBYTES = 512;
+
 
     private final Path home;
 
@@ -40,9 +43,12 @@ final class Programs {
      * libraries unpack their native parts.
      */
     List<String> manager(Path temporary) {
+        return manager(temporary, MANAGER_HEAP_MEBIBYTES);
+    }
+
+    List<String> manager(Path temporary, int heapMebibytes) {
         List<String> command = new ArrayList<>(cached("manager", temporary));
-        // The lab's machine is large, but each of its management nodes has only a small share of it.
-        command.add(1, "HOLDFAST_MANAGER_HEAP=512");
+        command.add(1, "HOLDFAST_MANAGER_HEAP=" + heapMebibytes);
         return command;
     }
 

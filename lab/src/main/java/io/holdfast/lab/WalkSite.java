@@ -1,5 +1,14 @@
 package io.holdfast.lab;
 
+import java.util.Set;
+import java.time.Duration;
+import io.holdfast.cli.walk.TestVms;
+import io.holdfast.cli.walk.TestVm;
+import io.holdfast.cli.walk.Scope;
+import io.holdfast.cli.walk.Requests;
+import io.holdfast.cli.walk.OwnObjects;
+import io.holdfast.cli.client.ApiClient;
+import io.holdfast.api.Api;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.lab.walk.Site;
@@ -11,6 +20,7 @@ import java.util.Map;
 /** The lab's own hosts as the site of a walk: on two directories, or on Ceph and a directory. */
 class WalkSite implements Site {
     static final long PATIENCE_MILLIS = 90_000;
+    static final String REPOSITORY_PASSWORD = "a long passphrase";
 
     final Lab lab;
     final Cluster cluster;
@@ -79,7 +89,7 @@ class WalkSite implements Site {
     final void addRepository(String location) {
         client().put(
                         "/backup-repositories/" + REPOSITORY,
-                        Map.of("location", location, "password", "a long passphrase"));
+                        Map.of("location", location, "password", REPOSITORY_PASSWORD));
     }
 
     String prepareForTestVms() {
@@ -89,6 +99,21 @@ class WalkSite implements Site {
         type("encryption create-recovery-key --output " + EncryptionStory.RECOVERY_KEY);
         type("encryption confirm-recovery-key --file " + EncryptionStory.RECOVERY_KEY);
         return "backups and encryption are ready";
+    }
+
+    /** A running VM without a network, whose guest has written to its disks. */
+    TestVm startTestVm(String datastore) {
+        Requests requests =
+                new Requests(new ApiClient(server(), "en", RootKey.value()), Duration.ofMillis(2 * patienceMillis()));
+        List<Api.Reference> hosts =
+                client().items("/hosts").stream().map(Api.Reference::new).toList();
+        Api.Datastore place = new Api.Datastore(client().get("/datastores/" + datastore));
+        TestVm vm = new TestVms(requests, new OwnObjects(requests, List.of(), _ -> {}))
+                .create(new Scope("default", hosts, List.of(place), "", "", false), place, Set.of());
+        vm.startOn(hosts.getFirst());
+        vm.check();
+        vm.write();
+        return vm;
     }
 
     URI server() {

@@ -139,6 +139,11 @@ public final class TestVm {
                 .ifPresent(stamp -> WalkFailure.require(guest.tpmHolds(newTpm ? 0 : stamp), "lostFirmware", "TPM"));
     }
 
+    /** A VM that the caller has made of this one. Its guest must see what this one's has written. */
+    public TestVm copyNamed(String other) {
+        return vms.adopt(scope, datastore, other, content);
+    }
+
     TestVm withNewTpm() {
         newTpm = true;
         return this;
