@@ -1,5 +1,7 @@
 package io.holdfast.manager;
 
+import java.nio.file.Files;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -237,13 +239,15 @@ class NothingIsLostTest extends BackupRoutesRig {
 
     /** A new kind of record that names a VM fails here until it has its answer. */
     @Test
-    void eachRecordThatNamesAVmIsNamed() {
+    void eachRecordThatNamesAVmIsNamed() throws IOException {
         Set<String> naming = new TreeSet<>();
         Set<Type> seen = new HashSet<>();
         for (Field field : StoredState.class.getDeclaredFields()) {
             namesVm(field.getGenericType(), seen, naming);
         }
         assertThat(naming).containsExactlyInAnyOrderElementsOf(RECORDS.keySet());
+        assertThat(Files.readString(StoredFactsTest.PAGE))
+                .contains(naming.stream().map(name -> "`" + name + "`").toList());
 
         guard();
         send(
