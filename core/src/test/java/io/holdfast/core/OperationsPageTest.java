@@ -41,7 +41,7 @@ class OperationsPageTest {
         return Stream.of(Outcome.REFUSED, Outcome.WAITS, Outcome.ENDS_WORK, Outcome.DEPENDS)
                 .map(outcome -> column(condition, outcome, chinese))
                 .collect(Collectors.joining(
-                        " | ", "| " + (chinese ? condition.chinese : condition.english) + " | ", " |\n"));
+                        " | ", "| " + (chinese ? condition.chinese() : condition.english()) + " | ", " |\n"));
     }
 
     private static String column(VmCondition condition, Outcome outcome, boolean chinese) {
@@ -53,7 +53,7 @@ class OperationsPageTest {
             if (then || otherwise) {
                 byProviso.merge(
                         then != otherwise && cell.proviso() instanceof Proviso only ? lead(only, then, chinese) : "",
-                        chinese ? operation.chinese : operation.english,
+                        chinese ? operation.chinese() : operation.english(),
                         (some, more) -> some + (chinese ? "、" : ", ") + more);
             }
         }
@@ -65,6 +65,6 @@ class OperationsPageTest {
     }
 
     private static String lead(Proviso only, boolean holds, boolean chinese) {
-        return chinese ? (holds ? "" : "未") + only.chinese + "：" : (holds ? "If " : "Unless ") + only.english + ": ";
+        return chinese ? (holds ? "" : "未") + only.chinese() + "：" : (holds ? "If " : "Unless ") + only.english() + ": ";
     }
 }

@@ -67,6 +67,6 @@ public enum Operation {
 
     public Bilingual title() {
         VmOperation same = VmOperation.valueOf(name());
-        return new Bilingual(same.english, same.chinese);
+        return new Bilingual(same.english(), same.chinese());
     }
 }

@@ -3,15 +3,10 @@ package io.holdfast.core.text;
 import java.util.List;
 
 /** A sentence for people in English and Chinese. {@code {0}} is the place of its first argument. */
-public sealed interface Text permits Wording, Refusal {
+public sealed interface Text extends Bundled permits Wording, Refusal {
     /** Never changes: it is stored, and other programs know it. */
+    @Override
     String name();
-
-    /** The English template. */
-    String english();
-
-    /** The Chinese template. */
-    String chinese();
 
     /** The English sentence with its arguments. */
     default String english(List<String> arguments) {

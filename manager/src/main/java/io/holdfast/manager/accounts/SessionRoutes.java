@@ -127,22 +127,11 @@ public final class SessionRoutes {
         } catch (SignIn.NoRoleException nothing) {
             String name = String.valueOf(nothing.getMessage());
             throw nothing.groupsLeftOut()
-                    ? ProblemException.said(
-                            403,
-                            "no-role",
-                            null,
-                            name
-                                    + " is in so many groups that the provider has told none. Ask a security officer to have it send only the groups of this application, or app roles.",
-                            name + " 所属的组过多，身份提供方未发送任何组。请联系安全管理员，改为只发送分配给本应用的组，或使用应用角色。")
+                    ? ProblemException.said(403, null, SignInText.GROUPS_LEFT_OUT.of(name).withCode("no-role"))
                     : ProblemException.of(AccessProblem.NO_ROLE, name);
         } catch (OpenIdSignIn.ClientRefusedException client) {
             LOG.warn("The OpenID provider refuses Holdfast's client: {}", client.getMessage());
-            throw ProblemException.said(
-                    503,
-                    "provider-refuses-client",
-                    null,
-                    "The OpenID provider refuses Holdfast itself; its client secret may have expired. Tell a security officer, and sign in with a password.",
-                    "OpenID 身份提供方拒绝了 Holdfast，客户端密钥可能已过期。请通知安全管理员，并改用密码登录。");
+            throw ProblemException.said(503, null, SignInText.PROVIDER_REFUSES_CLIENT.of());
         } catch (UnusableException away) {
             LOG.warn("Somebody came back from the OpenID provider in vain: {}", away.getMessage());
             throw ProblemException.of(AccessProblem.PROVIDER_AWAY);

@@ -159,19 +159,10 @@ public final class AlarmDesk {
                 .filter(alarm -> alarm.key().equals(keyOrCode) || alarm.code().equals(keyOrCode))
                 .toList();
         if (found.isEmpty()) {
-            throw ProblemException.said(
-                    404,
-                    "not-found",
-                    null,
-                    "No alarm " + keyOrCode + " stands. It may have ended. List the alarms, and use a key from there.",
-                    "当前没有告警 " + keyOrCode + "，它可能已解除。请先列出告警，再使用其中的编号。");
+            throw ProblemException.said(404, null, AlarmText.NO_SUCH_ALARM.of(keyOrCode).withCode("not-found"));
         }
         if (found.size() > 1) {
-            throw ProblemException.refused(
-                    "ambiguous",
-                    found.size() + " alarms have the code " + keyOrCode
-                            + ". List the alarms, and use a key from there.",
-                    "有 " + found.size() + " 条告警的代码是 " + keyOrCode + "。请先列出告警，再使用其中的编号。");
+            throw AlarmText.AMBIGUOUS.refusal(found.size(), keyOrCode);
         }
         return found.getFirst();
     }

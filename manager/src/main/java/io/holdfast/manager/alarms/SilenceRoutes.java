@@ -94,10 +94,7 @@ final class SilenceRoutes {
                 DisplayNames.note(fields, "comment"));
         fields.end();
         if (desk.silences().size() >= MOST) {
-            throw ProblemException.refused(
-                    "too-many-silences",
-                    "There are " + MOST + " silences already. End some, or silence a whole cluster.",
-                    "已有 " + MOST + " 条静默。请先结束一些，或静默整个集群。");
+            throw AlarmText.TOO_MANY_SILENCES.refusal(MOST);
         }
         // One for each target, so a repeated request makes no second one.
         String id = AlarmDesk.key("silence/" + silence.target());
@@ -109,12 +106,7 @@ final class SilenceRoutes {
         List<String> given =
                 TARGETS.stream().filter(name -> !fields.isNull(name)).toList();
         if (given.size() != 1) {
-            throw ProblemException.said(
-                    400,
-                    "silence-target",
-                    null,
-                    "A silence is for exactly one of alarm, vm, host, datastore and cluster. Name one of them.",
-                    "静默的对象必须是 alarm、vm、host、datastore、cluster 中的一个。请指定其中之一。");
+            throw ProblemException.said(400, null, AlarmText.SILENCE_TARGET.of());
         }
         String name = fields.text(given.getFirst());
         Directory directory = frame.directory();
@@ -133,10 +125,7 @@ final class SilenceRoutes {
             throw Rights.present().refusal().get();
         }
         if (Silence.NEVER.contains(alarm.code())) {
-            throw ProblemException.refused(
-                    "never-silent",
-                    alarm.code() + " guards accounts or the audit, so it can't be silenced. Acknowledge it instead.",
-                    alarm.code() + " 用于保护账户或审计，不能静默。请改为确认该告警。");
+            throw AlarmText.NEVER_SILENT.refusal(alarm.code());
         }
         return new Target(alarm.id(), alarm.code(), alarm.hasObject() ? alarm.cluster() : "", alarm.object());
     }

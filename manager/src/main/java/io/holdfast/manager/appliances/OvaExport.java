@@ -60,10 +60,7 @@ public final class OvaExport {
                 .toList();
         if (!Boolean.TRUE.equals(Page.flag(context, "decrypt"))
                 && disks.stream().anyMatch(disk -> !disk.keyId().isEmpty())) {
-            throw ProblemException.refused(
-                    "export-encrypted",
-                    vm.name() + " is encrypted, and an OVA is not. To export it all the same, add --decrypt.",
-                    vm.name() + " 已加密，而 OVA 不加密。如仍要导出，请加上 --decrypt。");
+            throw ExportText.EXPORT_ENCRYPTED.refusal(vm.name());
         }
         disks.forEach(disk -> frame.keys().require(disk.keyId()));
 
@@ -81,10 +78,7 @@ public final class OvaExport {
         Vm now = state.vms().get(vm.id());
         Placement placement = state.placements().get(vm.id());
         if (!state.leading() || now == null || !now.disks().equals(vm.disks())) {
-            throw ProblemException.refused(
-                    "export-not-off",
-                    "The disks of " + vm.name() + " or the leading manager have changed. Export it again.",
-                    vm.name() + " 的磁盘或主管理节点已变更。请重新导出。");
+            throw ExportText.EXPORT_NOT_OFF.refusal(vm.name());
         }
         VmOperations.require(state, VmOperation.OVA_EXPORT, now);
         return placement == null ? 0 : placement.highestRun();
@@ -92,10 +86,7 @@ public final class OvaExport {
 
     private void requireUnchanged() {
         if (restingRun() != lastRun) {
-            throw ProblemException.refused(
-                    "export-changed",
-                    vm.name() + " has run meanwhile. Export it again.",
-                    vm.name() + " 在此期间运行过。请重新导出。");
+            throw ExportText.EXPORT_CHANGED.refusal(vm.name());
         }
     }
 

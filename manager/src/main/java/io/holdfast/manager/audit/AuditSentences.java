@@ -1,5 +1,6 @@
 package io.holdfast.manager.audit;
 
+import io.holdfast.manager.problem.Words;
 import io.holdfast.api.Api;
 import io.holdfast.manager.problem.Texts;
 import java.io.IOException;
@@ -58,9 +59,9 @@ public final class AuditSentences {
         Api.Translations deed = own == null ? general(entry.details(), facts) : own;
         String actor = entry.actor();
         return switch (entry.outcome()) {
-            case "done" -> Texts.translations(actor + " " + past(deed.en()), actor + " 已" + deed.zh());
-            case "begun" -> Texts.translations(actor + " began to " + deed.en(), actor + " 开始" + deed.zh());
-            default -> Texts.translations(actor + " tried to " + deed.en(), actor + " 尝试" + deed.zh());
+            case "done" -> said(AuditText.DONE, Words.verbatim(actor), new Words("", past(deed.en()), deed.zh()));
+            case "begun" -> said(AuditText.BEGUN, Words.verbatim(actor), new Words("", deed.en(), deed.zh()));
+            default -> said(AuditText.TRIED, Words.verbatim(actor), new Words("", deed.en(), deed.zh()));
         };
     }
 
@@ -117,16 +118,14 @@ public final class AuditSentences {
                 .toList();
         int actions = words.indexOf("actions");
         if (actions > 0 && actions == words.size() - 2) {
-            return Texts.translations(
-                    "run the action “" + words.getLast() + "” on " + words.get(actions - 1),
-                    "对 " + words.get(actions - 1) + " 执行操作“" + words.getLast() + "”");
+            return said(AuditText.ACTION, Words.verbatim(words.getLast()), Words.verbatim(words.get(actions - 1)));
         }
         String what = words.isEmpty() ? details.path() : String.join(" › ", words);
         return switch (parts[0].strip()) {
-            case "GET" -> Texts.translations("read " + what, "读取 " + what);
-            case "POST" -> Texts.translations("add to " + what, "添加 " + what);
-            case "DELETE" -> Texts.translations("remove " + what, "移除 " + what);
-            default -> Texts.translations("change " + what, "更改 " + what);
+            case "GET" -> said(AuditText.READ, Words.verbatim(what));
+            case "POST" -> said(AuditText.ADD, Words.verbatim(what));
+            case "DELETE" -> said(AuditText.REMOVE, Words.verbatim(what));
+            default -> said(AuditText.CHANGE, Words.verbatim(what));
         };
     }
 
@@ -134,5 +133,9 @@ public final class AuditSentences {
         String verb = phrase.split(" ", 2)[0];
         String regular = verb.endsWith("e") ? verb + "d" : verb.replaceFirst("(?<=[^aeiou])y$", "i") + "ed";
         return PAST.getOrDefault(verb, DOUBLED.getOrDefault(verb, regular)) + phrase.substring(verb.length());
+    }
+
+    private static Api.Translations said(AuditText text, Words... arguments) {
+        return text.of((Object[]) arguments).text().text();
     }
 }

@@ -150,12 +150,7 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                 .toList();
         return bare.isEmpty()
                 ? null
-                : List.of(Words.fill(
-                                "vms-left-last-backup-policy",
-                                "VMs that have left their last backup policy, and are no longer backed up: {0}. One of them is {1}.",
-                                "有 {0} 台虚拟机已退出其最后一个备份策略，不再被备份，其中包括 {1}。",
-                                String.valueOf(bare.size()),
-                                bare.getFirst().name())
+                : List.of(SettingsText.VMS_LEFT_LAST_BACKUP_POLICY.of(String.valueOf(bare.size()), bare.getFirst().name())
                         .text());
     }
 
@@ -283,12 +278,7 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
 
     private static String password(String text) {
         if (!text.matches("\\P{Cntrl}{8,500}")) {
-            throw ProblemException.said(
-                    400,
-                    "field-form",
-                    "password",
-                    "A repository's password needs 8 to 500 characters, in one line. Choose another one.",
-                    "备份仓库的密码须为 8 到 500 个字符，且不能换行。请另选一个密码。");
+            throw ProblemException.said(400, "password", SettingsText.PASSWORD_FORM.of().withCode("field-form"));
         }
         return text;
     }

@@ -120,10 +120,7 @@ record DatastoreImport(
 
     private void warnOfLockedKeys(Api.DatastoreImport report, Definitions definitions) {
         if (definitions.keyIds().stream().anyMatch(id -> keys.find(id).isEmpty())) {
-            Words locked = Words.fill(
-                    "import-keys-locked",
-                    "The keys of encrypted volumes are locked, so their virtual machines wait. Type \"holdfast encryption unlock\" with the recovery key.",
-                    "加密卷的密钥已锁定，相关虚拟机将等待。请使用恢复密钥执行 \"holdfast encryption unlock\"。");
+            Words locked = DatastoreText.IMPORT_KEYS_LOCKED.of();
             report.warnings(Stream.concat(report.warnings().stream(), Stream.of(locked.text()))
                     .toList());
         }
@@ -139,11 +136,7 @@ record DatastoreImport(
                 .map(VmsItem::name)
                 .toList();
         if (!open.isEmpty()) {
-            report.warnings(List.of(Words.fill(
-                            "import-without-firewall",
-                            "No firewall rules and no bound addresses lie on the storage. Add those that these virtual machines had, with port-group add-rule and bind: {0}.",
-                            "存储上不保存防火墙规则和绑定地址。请用 port-group add-rule 和 bind 为以下虚拟机重新添加：{0}。",
-                            String.join(", ", open))
+            report.warnings(List.of(DatastoreText.IMPORT_WITHOUT_FIREWALL.of(String.join(", ", open))
                     .text()));
         }
     }

@@ -82,7 +82,7 @@ record NewAddress(HostCalls calls) {
         for (Host host : state.hosts().values()) {
             if (!connected.contains(host)) {
                 throw StorageRefusals.notThere(
-                        moved, Words.fill("absent", "{0} is not connected", "{0} 未连接", host.name()));
+                        moved, DatastoreText.ABSENT.of(host.name()));
             }
         }
         if (connected.isEmpty()) {
@@ -96,11 +96,7 @@ record NewAddress(HostCalls calls) {
                     || !Set.of("", state.cluster().id().value()).contains(seen.getClusterId())) {
                 throw StorageRefusals.notThere(
                         moved,
-                        Words.fill(
-                                "other",
-                                "{0} does not find it there",
-                                "{0} 在该地址没有找到它",
-                                first.host().name()));
+                        DatastoreText.OTHER.of(first.host().name()));
             }
             List<String> lacking = new ArrayList<>(vms(state, moved, seen.getRunsMap(), (there, last) -> there < last));
             lacking.addAll(missingVolumes(first, moved));

@@ -1,5 +1,7 @@
 package io.holdfast.manager.datastores;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -21,19 +23,7 @@ final class NfsFields {
     /** How an agent's sentence about a mount begins. */
     private static final Pattern TAG = Pattern.compile("(?:datastore \\S+: )?\\bnfs-([a-z3-]+): ");
 
-    private static final Map<String, String> CHINESE = Map.ofEntries(
-            Map.entry("missing", "该主机没有 NFS 客户端，请安装 nfs-common"),
-            Map.entry("name", "无法解析服务器的名称，请检查名称或改用 IP 地址"),
-            Map.entry("silent", "NFS 服务器没有应答，请检查地址、网络和防火墙"),
-            Map.entry("silent-3", "服务器没有应答 NFS 3 请求，请放行 TCP 111 端口和 mountd 的端口，或指定 NFS 4 的某个版本"),
-            Map.entry("denied", "服务器未向该主机导出此目录，请将所有主机加入导出列表"),
-            Map.entry("no-export", "服务器上没有此导出目录，请检查路径"),
-            Map.entry("version", "服务器不支持此 NFS 版本，请选择其他版本"),
-            Map.entry("squash", "服务器不允许 root 访问，请使用 no_root_squash 导出"),
-            Map.entry("closed", "QEMU 的用户无法进入该目录，请将其权限设为 755"),
-            Map.entry("read-only", "导出目录是只读的，请使用 rw 导出"),
-            Map.entry("soft", "软挂载可能让已放弃的写入稍后生效，请使用 hard 挂载"),
-            Map.entry("locks", "NFS 3 会保留故障主机的锁，请使用 nolock 挂载"));
+    private static final Map<String, NfsText> BY_TAG = Stream.of(NfsText.values()).collect(Collectors.toMap(NfsText::code, text -> text));
 
     private NfsFields() {}
 
@@ -92,11 +82,11 @@ final class NfsFields {
     /** What a host has said of any storage. Of a mount there are Chinese words, too. */
     static Words reason(String said) {
         Matcher tag = TAG.matcher(said);
-        if (!tag.find() || !CHINESE.containsKey(tag.group(1))) {
+        if (!tag.find() || !(BY_TAG.get(tag.group(1)) instanceof NfsText text)) {
             return Words.ofArgument(said);
         }
         String host = said.substring(0, tag.start());
         String english = said.substring(tag.end()).replaceFirst("\\.$", "");
-        return new Words("nfs-" + tag.group(1), host + english, host + CHINESE.get(tag.group(1)));
+        return text.of(Words.verbatim(host), english).withCode("nfs-" + text.code());
     }
 }

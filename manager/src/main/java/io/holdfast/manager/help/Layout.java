@@ -1,5 +1,6 @@
 package io.holdfast.manager.help;
 
+import io.holdfast.manager.problem.Words;
 import io.holdfast.api.manual.Manual;
 import io.holdfast.api.manual.ManualSearch;
 import io.holdfast.api.manual.Page;
@@ -56,12 +57,12 @@ final class Layout {
 
     String page(Page page, String article) {
         boolean untranslated = language.equals("zh") && !page.isTranslation();
-        String note = untranslated ? "<p class=\"note\" lang=\"zh-CN\">本页暂无中文版，以下为英文原文。</p>" : "";
+        String note = untranslated ? "<p class=\"note\" lang=\"zh-CN\">" + say(HelpText.UNTRANSLATED.of()) + "</p>" : "";
         String sections = page.sections().stream()
                 .filter(section -> section.level() == 2)
                 .map(section -> link("#" + section.anchor(), section.title(), ""))
                 .collect(Collectors.joining());
-        String here = say("On this page", "本页内容");
+        String here = say(HelpText.ON_THIS_PAGE.of());
         String aside = sections.isEmpty()
                 ? ""
                 : "<nav class=\"sections\" aria-label=\"" + here + "\"><b>" + here + "</b>" + sections + "</nav>";
@@ -70,7 +71,7 @@ final class Layout {
     }
 
     String results(String question, ManualSearch search, List<ManualSearch.Hit> hits) {
-        String title = say("Search: ", "搜索：") + question;
+        String title = say(HelpText.RESULTS.of()) + question;
         StringBuilder main = new StringBuilder("<article><h1>" + escaped(title) + "</h1>");
         for (ManualSearch.Hit hit : hits) {
             main.append("<section class=\"hit\">")
@@ -85,7 +86,7 @@ final class Layout {
         }
         if (hits.isEmpty()) {
             main.append("<p>")
-                    .append(say("Nothing was found. Try fewer words, or look at: ", "没有找到。请减少关键词、改用英文，或查看："))
+                    .append(say(HelpText.NOTHING_FOUND.of()))
                     .append(link(address(ManualSearch.TERMS, language), title(ManualSearch.TERMS), ""))
                     .append("</p>");
         }
@@ -93,29 +94,29 @@ final class Layout {
     }
 
     String missing() {
-        String title = say("There is no such page", "没有这个页面");
+        String title = say(HelpText.NO_SUCH_PAGE.of());
         String advice = manual.index(language).isEmpty()
-                ? say("The manual is missing on this node. Install the packages again.", "此节点上缺少手册。请重新安装软件包。")
-                : say("Choose a page from the list, or search for it.", "请从列表中选择页面，或使用搜索。");
+                ? say(HelpText.NO_MANUAL.of())
+                : say(HelpText.CHOOSE_A_PAGE.of());
         return frame(title, Manual.INDEX, "", "<article><h1>" + title + "</h1><p>" + advice + "</p></article>");
     }
 
     private String frame(String title, String path, String question, String main) {
         String other = address(path, say("zh", "en"))
                 + (question.isEmpty() ? "" : "&q=" + URLEncoder.encode(question, StandardCharsets.UTF_8));
-        String search = say("Search the manual", "搜索手册");
+        String search = say(HelpText.SEARCH.of());
         String header = HEADER.formatted(
                 address(Manual.INDEX, language),
-                say("Holdfast manual", "Holdfast 手册"),
+                say(HelpText.TITLE.of()),
                 escaped(question),
                 search,
                 search,
                 language,
-                say("Open the console", "打开管理控制台"),
+                say(HelpText.OPEN_CONSOLE.of()),
                 escaped(other),
                 say("zh-CN", "en"),
-                say("中文", "English"));
-        return FRAME.formatted(say("en", "zh-CN"), escaped(title), header, main, say("Pages", "页面"), pages(path));
+                say(HelpText.OTHER_LANGUAGE.of()));
+        return FRAME.formatted(say("en", "zh-CN"), escaped(title), header, main, say(HelpText.PAGES.of()), pages(path));
     }
 
     private String pages(String current) {
@@ -134,6 +135,10 @@ final class Layout {
 
     private String title(String path) {
         return manual.page(path, language).map(Page::title).orElse(path);
+    }
+
+    private String say(Words words) {
+        return say(words.english(), words.chinese());
     }
 
     private String say(String english, String chinese) {

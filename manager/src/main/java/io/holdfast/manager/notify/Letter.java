@@ -1,5 +1,7 @@
 package io.holdfast.manager.notify;
 
+import io.holdfast.manager.problem.Words;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -31,31 +33,24 @@ record Letter(String id, String subject, String text, ObjectNode json) {
      * @param node name of this management node
      */
     static Letter of(Receiver receiver, List<Entry> news, int standing, String node) {
-        boolean chinese = receiver.language().equals("zh");
+        String language = receiver.language();
         List<Entry> raised = sorted(news.stream().filter(entry -> entry.endedMillis() == 0));
         List<Entry> ended = sorted(news.stream().filter(entry -> entry.endedMillis() != 0));
         StringBuilder text = new StringBuilder();
-        section(text, chinese ? "新告警" : "New alarms", raised, receiver.language());
-        section(text, chinese ? "已解除" : "Ended", ended, receiver.language());
-        text.append(
-                chinese
-                        ? "当前共有 " + standing + " 条告警。含义和处理方法：holdfast help 告警代码\n"
-                        : "Alarms that stand now: " + standing
-                                + ". What one means, and what to do: holdfast help CODE\n");
+        section(text, said(NotifyText.NEW_ALARMS, language), raised, language);
+        section(text, said(NotifyText.ENDED_ALARMS, language), ended, language);
+        text.append(said(NotifyText.STANDING, language, standing)).append('\n');
         String key = receiver.name() + news;
         String id = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).toString();
-        return with(id, subject(raised, ended, receiver.language()), text.toString(), raised, ended, standing, node);
+        return with(id, subject(raised, ended, language), text.toString(), raised, ended, standing, node);
     }
 
     /** A message that says only that messages arrive. */
     static Letter test(Receiver receiver, String node) {
-        boolean chinese = receiver.language().equals("zh");
+        String language = receiver.language();
         return with(
                 UUID.randomUUID().toString(),
-                chinese ? "Holdfast：测试消息" : "Holdfast: a test message",
-                chinese
-                        ? "接收者 " + receiver.name() + " 能收到告警。\n"
-                        : "Alarms reach the receiver " + receiver.name() + ".\n",
+                said(NotifyText.TEST_SUBJECT, language), said(NotifyText.TEST_BODY, language, receiver.name()) + "\n",
                 List.of(),
                 List.of(),
                 0,
@@ -90,7 +85,7 @@ record Letter(String id, String subject, String text, ObjectNode json) {
     }
 
     /** The worst first. */
-    private static List<Entry> sorted(java.util.stream.Stream<Entry> entries) {
+    private static List<Entry> sorted(Stream<Entry> entries) {
         return entries.sorted(
                         Comparator.comparing((Entry entry) -> entry.notice().severity())
                                 .reversed()
@@ -99,47 +94,37 @@ record Letter(String id, String subject, String text, ObjectNode json) {
     }
 
     private static String subject(List<Entry> raised, List<Entry> ended, String language) {
-        boolean chinese = language.equals("zh");
         if (raised.size() + ended.size() == 1) {
             boolean end = raised.isEmpty();
             String text = (end ? ended : raised).getFirst().notice().text(language);
-            return chinese ? "Holdfast：" + (end ? "已解除：" : "") + text : "Holdfast: " + (end ? "ended: " : "") + text;
+            return said(end ? NotifyText.SUBJECT_ENDED : NotifyText.SUBJECT_RAISED, language, text);
         }
-        return chinese
-                ? "Holdfast：" + raised.size() + " 条新告警，" + ended.size() + " 条已解除"
-                : "Holdfast: " + raised.size() + " new alarms, " + ended.size() + " ended";
+        return said(NotifyText.SUBJECT_MANY, language, raised.size(), ended.size());
     }
 
     private static void section(StringBuilder text, String title, List<Entry> entries, String language) {
         if (entries.isEmpty()) {
             return;
         }
-        boolean chinese = language.equals("zh");
         text.append(title).append(" (").append(entries.size()).append(")\n");
         entries.stream().limit(MOST_LINES).forEach(entry -> {
             Notice notice = entry.notice();
-            boolean error = notice.severity() == Severity.ERROR;
-            text.append("- ")
-                    .append(chinese ? (error ? "错误" : "警告") : (error ? "error" : "warning"))
-                    .append(chinese ? "，" : ", ")
-                    .append(time(notice.sinceMillis()));
-            if (entry.endedMillis() != 0) {
-                text.append(" – ").append(time(entry.endedMillis()));
-            }
-            text.append(chinese ? "：" : ": ")
-                    .append(notice.text(language))
+            NotifyText line = notice.severity() == Severity.ERROR ? NotifyText.ERROR_LINE : NotifyText.WARNING_LINE;
+            String when = time(notice.sinceMillis()) + (entry.endedMillis() == 0 ? "" : " – " + time(entry.endedMillis()));
+            text.append(said(line, language, when, notice.text(language)))
                     .append("\n  ")
                     .append(notice.code())
                     .append('\n');
         });
         if (entries.size() > MOST_LINES) {
-            int more = entries.size() - MOST_LINES;
-            text.append(
-                    chinese
-                            ? "- 另有 " + more + " 条：holdfast alarm list\n"
-                            : "- and " + more + " more: holdfast alarm list\n");
+            text.append(said(NotifyText.MORE_LINES, language, entries.size() - MOST_LINES)).append('\n');
         }
         text.append('\n');
+    }
+
+    /** The arguments are in this language already. */
+    private static String said(NotifyText text, String language, Object... arguments) {
+        return text.of(Stream.of(arguments).map(each -> Words.verbatim(String.valueOf(each))).toArray()).in(Locale.of(language));
     }
 
     private static String time(long wallMillis) {

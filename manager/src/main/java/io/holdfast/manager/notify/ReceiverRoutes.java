@@ -153,12 +153,7 @@ public final class ReceiverRoutes {
         String username = fields.text("username", "").strip();
         boolean acknowledged = fields.flag("acknowledged", true);
         if (!username.matches("[!-~]{0,32}") || !(username.isEmpty() || acknowledged)) {
-            throw ProblemException.said(
-                    400,
-                    "field-form",
-                    "snmp.username",
-                    "A user of SNMP has up to 32 ASCII characters, and gets informs only. For traps, leave the user out.",
-                    "SNMP 用户名最多 32 个 ASCII 字符，且只支持 inform。如需 trap，请不要填写用户。");
+            throw ProblemException.said(400, "snmp.username", NotifyText.SNMP_USER_FORM.of().withCode("field-form"));
         }
         return new Receiver.Snmp(server.getHostString(), server.getPort(), username, acknowledged);
     }
@@ -172,12 +167,7 @@ public final class ReceiverRoutes {
                         && before.server().equals(to.server())
                         && before.username().equals(to.username()));
         if (password == null ? !kept : !password.matches(to.username().isEmpty() ? ".{1,64}" : ".{8,64}")) {
-            throw ProblemException.said(
-                    400,
-                    "field-form",
-                    "snmp.password",
-                    "The password is the community, or the user's pass phrase of 8 to 64 characters. On the command line, set HOLDFAST_SNMP_PASSWORD.",
-                    "密码是团体名，或 8 到 64 个字符的用户口令。在命令行中请设置 HOLDFAST_SNMP_PASSWORD。");
+            throw ProblemException.said(400, "snmp.password", NotifyText.SNMP_PASSWORD_FORM.of().withCode("field-form"));
         }
     }
 
@@ -192,12 +182,7 @@ public final class ReceiverRoutes {
         String given = secret(webhook, "token");
         String token = given == null ? null : SavedText.plain(given).strip();
         if (token != null && !Webhook.isToken(token)) {
-            throw ProblemException.said(
-                    400,
-                    "field-form",
-                    "webhook.token",
-                    "The token has a line end inside, or a character beyond ASCII. Copy it again.",
-                    "令牌中间含有换行或非 ASCII 字符。请重新复制。");
+            throw ProblemException.said(400, "webhook.token", NotifyText.TOKEN_FORM.of().withCode("field-form"));
         }
         return token;
     }

@@ -1,5 +1,6 @@
 package io.holdfast.manager.pair;
 
+import io.holdfast.manager.problem.Words;
 import io.holdfast.core.healing.Membership;
 import io.holdfast.core.healing.Roster;
 import io.holdfast.manager.engine.Answer;
@@ -86,60 +87,32 @@ public final class NodeRoutes {
         return switch (objection) {
             case UNKNOWN -> ProblemException.of(ProblemText.NOT_FOUND, kind, name);
             case BUSY ->
-                ProblemException.refused(
-                        "nodes-busy",
-                        "The management nodes are being changed, or this node's supervisor is silent. Try again when"
-                                + " \"holdfast ha status\" shows neither.",
-                        "管理节点正在变更，或本节点的守护进程无应答。请待 \"holdfast ha status\" 显示正常后重试。");
+                NodeText.NODES_BUSY.refusal();
             case NODES_NOT_WELL ->
-                ProblemException.refused(
-                        "nodes-not-well",
-                        "Another management node does not serve. Bring it back or remove it first: \"holdfast ha status\".",
-                        "另有管理节点未提供服务。请先恢复或移除该节点：\"holdfast ha status\"。");
+                NodeText.NODES_NOT_WELL.refusal();
             case TOO_MANY ->
-                ProblemException.refused(
-                        "too-many-nodes",
-                        "There are " + Membership.MOST_NODES + " management nodes, and no more are allowed. Keep "
-                                + name + " as a spare.",
-                        "已有 " + Membership.MOST_NODES + " 个管理节点，不能再增加。请将 " + name + " 保留为候补节点。");
+                NodeText.TOO_MANY_NODES.refusal(Membership.MOST_NODES, name);
             case SPARE_NOT_READY -> {
                 var why = ManagementText.spare(
                         view.roster().spare(name).flatMap(spare -> view.rule().obstacle(spare, view.seen())));
-                yield ProblemException.refused(
-                        "spare-not-ready",
-                        name + " cannot become a node now: " + why.en() + ". See \"holdfast spare list\".",
-                        name + " 目前无法成为管理节点：" + why.zh() + "。请查看 \"holdfast spare list\"。");
+                yield NodeText.SPARE_NOT_READY.refusal(name, new Words("", why.en(), why.zh()));
             }
             case SAME_NAME -> sameName();
             case LAST_TWO ->
-                ProblemException.refused(
-                        "last-two-nodes",
-                        name + " is not removed: there are only two nodes. Back to one: \"holdfast ha disable\".",
-                        "未移除 " + name + "：只有两个管理节点。如需恢复为单节点：\"holdfast ha disable\"。");
+                NodeText.LAST_TWO_NODES.refusal(name);
             case LEADS ->
-                ProblemException.refused(
-                        "node-leads",
-                        name + " leads. Type \"holdfast ha switch-over\", and remove it on the node that leads then.",
-                        name + " 是主节点。请执行 \"holdfast ha switch-over\"，然后在新的主节点上移除它。");
+                NodeText.NODE_LEADS.refusal(name);
         };
     }
 
     static ProblemException sameName() {
-        return ProblemException.refused(
-                "same-name",
-                "A spare has the name of a management node. Remove it, or set node.name in its node.properties.",
-                "有候补节点与管理节点同名。请移除该候补节点，或在其 node.properties 中设置 node.name。");
+        return NodeText.SAME_NAME.refusal();
     }
 
     /** @throws ProblemException there are more than two nodes, which cannot do what that command asks */
     static void requirePair(Roster roster, String command) {
         if (roster.many()) {
-            throw ProblemException.refused(
-                    "more-than-two-nodes",
-                    "\"holdfast " + command
-                            + "\" works on two management nodes, and there are more. Go back to two first:"
-                            + " \"holdfast ha remove-node NAME\".",
-                    "\"holdfast " + command + "\" 仅适用于两个管理节点，而目前多于两个。请先减少到两个：\"holdfast ha remove-node NAME\"。");
+            throw NodeText.MORE_THAN_TWO_NODES.refusal(Words.verbatim(command));
         }
     }
 }

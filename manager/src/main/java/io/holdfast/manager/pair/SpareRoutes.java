@@ -82,12 +82,7 @@ public final class SpareRoutes {
             roster.spare(spare.name())
                     .filter(other -> !other.address().equals(address))
                     .ifPresent(other -> {
-                        throw ProblemException.refused(
-                                "same-name",
-                                "The spare at " + other.address() + " is called " + spare.name()
-                                        + ", too. Remove that one, or set node.name in node.properties of this one.",
-                                other.address() + " 上的候补节点也名为 " + spare.name()
-                                        + "。请移除该候补节点，或在本机的 node.properties 中设置 node.name。");
+                        throw ProblemException.said(409, null, NodeText.SPARE_SAME_NAME.of(other.address(), spare.name()).withCode("same-name"));
                     });
             AuditedRequest.changes("spare " + spare.name(), null, new Roster.Node(spare.name(), address));
             return roster.with(spare);
@@ -113,12 +108,7 @@ public final class SpareRoutes {
     /** A forgotten spare would keep the keys, and its vote would pass for that of the lost node. */
     static void requireRemovable(Roster.Spare spare, HealingView view) {
         if (view.awaitsCleaning(spare)) {
-            throw ProblemException.refused(
-                    "spare-not-cleaned",
-                    spare.name() + " cannot be removed yet: it may hold the keys and a copy of the database. Wait until"
-                            + " the leader has erased them, or type \"holdfast-supervisor undo\" there. Then try again.",
-                    "暂时无法移除 " + spare.name() + "：它可能持有密钥和数据库副本。请等待主节点将其清除，"
-                            + "或在该机器上执行 \"holdfast-supervisor undo\"，然后重试。");
+            throw NodeText.SPARE_NOT_CLEANED.refusal(spare.name());
         }
     }
 
@@ -126,10 +116,7 @@ public final class SpareRoutes {
         Roster.Replacement replacement = roster.replacement();
         if (replacement != null && replacement.to().address().equals(address)) {
             String name = replacement.to().name();
-            throw ProblemException.refused(
-                    "spare-in-use",
-                    name + " is becoming a management node just now. Wait for the outcome: \"holdfast ha status\".",
-                    name + " 正在成为管理节点。请等待结果：\"holdfast ha status\"。");
+            throw NodeText.SPARE_IN_USE.refusal(name);
         }
     }
 
@@ -138,11 +125,7 @@ public final class SpareRoutes {
         int seconds = fields.integer("afterSeconds");
         fields.end();
         if (seconds != 0 && (seconds < LEAST_SECONDS || seconds > MOST_SECONDS)) {
-            throw ProblemException.refused(
-                    "healing-time",
-                    "The time is " + seconds + " s. Give " + LEAST_SECONDS + " to " + MOST_SECONDS
-                            + ", or 0 for never.",
-                    "时间为 " + seconds + " 秒。请填写 " + LEAST_SECONDS + " 到 " + MOST_SECONDS + "，或填 0 表示从不替换。");
+            throw NodeText.HEALING_TIME.refusal(seconds, LEAST_SECONDS, MOST_SECONDS);
         }
         RecordWrites.changing(() -> healer.change(roster -> {
             AuditedRequest.changes("healing", new Time(roster.afterSeconds()), new Time(seconds));

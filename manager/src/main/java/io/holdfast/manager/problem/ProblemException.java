@@ -55,6 +55,11 @@ public final class ProblemException extends RuntimeException {
         return said(409, code, null, english, chinese);
     }
 
+    /** A refusal with the code and the sentences of these words. */
+    public static ProblemException said(int status, @Nullable String field, Words words) {
+        return said(status, words.code(), field, words.english(), words.chinese());
+    }
+
     /** A refusal with sentences of its own. */
     public static ProblemException said(
             int status, String code, @Nullable String field, String english, String chinese) {
@@ -85,7 +90,7 @@ public final class ProblemException extends RuntimeException {
             return this;
         }
         List<String> arguments = said.arguments().stream()
-                .map(each -> foreign.test(each) ? Phrase.TRANSLATED.asArgument("(withheld)", "（已隐去）") : each)
+                .map(each -> foreign.test(each) ? StatusText.WITHHELD.of().asArgument() : each)
                 .toList();
         return of(new Rejected(said.code(), said.field(), said.message(), arguments));
     }
@@ -129,18 +134,18 @@ public final class ProblemException extends RuntimeException {
 
     /** Short name of the sort of problem. */
     public String title(Locale language) {
-        boolean chinese = Texts.isChinese(language);
-        return switch (status) {
-            case 401 -> chinese ? "请先登录" : "Not signed in";
-            case 403 -> chinese ? "不允许" : "Not allowed";
-            case 404 -> chinese ? "未找到" : "Not found";
-            case 409 -> chinese ? "冲突" : "Conflict";
-            case 422 -> chinese ? "无法接受" : "Not acceptable as it is";
-            case 429 -> chinese ? "过于频繁" : "Too often";
-            case 500 -> chinese ? "内部错误" : "Internal error";
-            case 502 -> chinese ? "主机未能完成" : "A host could not do it";
-            case 503 -> chinese ? "暂不可用" : "Not available now";
-            default -> chinese ? "请求有误" : "Bad request";
+        StatusText title = switch (status) {
+            case 401 -> StatusText.UNAUTHORIZED;
+            case 403 -> StatusText.FORBIDDEN;
+            case 404 -> StatusText.NOT_FOUND;
+            case 409 -> StatusText.CONFLICT;
+            case 422 -> StatusText.UNPROCESSABLE;
+            case 429 -> StatusText.TOO_OFTEN;
+            case 500 -> StatusText.INTERNAL;
+            case 502 -> StatusText.HOST_FAILED;
+            case 503 -> StatusText.UNAVAILABLE;
+            default -> StatusText.BAD_REQUEST;
         };
+        return title.of().in(language);
     }
 }

@@ -1,16 +1,21 @@
 package io.holdfast.manager.problem;
 
+import io.holdfast.core.text.Bundled;
 import java.util.List;
 import java.util.Locale;
 
 /** One refusal of the management interface, as a catalogue has it. */
-public interface ProblemKind {
+public interface ProblemKind extends Bundled {
     /** HTTP status. */
     int status();
 
     /** Code for programs, such as {@code field-required}. */
-    String code();
+    default String code() {
+ return Texts.code(name());
+}
 
     /** The sentence in this language. */
-    String text(Locale language, List<String> arguments);
+    default String text(Locale language, List<String> arguments) {
+ return ProblemText.filled(english(), chinese(), language, arguments);
+}
 }

@@ -41,6 +41,11 @@ public record Words(String code, String english, String chinese) {
         return fill("reason", "{0}", "{0}", argument);
     }
 
+    /** An argument that Chinese does not quote, such as a command. */
+    public static Words verbatim(String text) {
+        return new Words("", text, text);
+    }
+
     /** Several in one. There must be at least one. */
     public static Words joined(List<Words> all) {
         return new Words(
@@ -53,6 +58,10 @@ public record Words(String code, String english, String chinese) {
                         .map(Words::chinese)
                         .reduce((text, next) -> text + (text.endsWith("。") ? "" : "；") + next)
                         .orElseThrow());
+    }
+
+    public Words withCode(String other) {
+        return new Words(other, english, chinese);
     }
 
     /** The form in which it stands inside an alarm, a refusal or a stored reason. */

@@ -354,11 +354,7 @@ public final class SnapshotRoutes {
         long typed = Instants.millis("before", context.queryParam("before"));
         long meant = typed != 0 && snapshot.history() instanceof ReplicaHistory history ? history.meant(typed) : typed;
         if (!snapshot.reaches(meant)) {
-            throw ProblemException.refused(
-                    "snapshot-no-point",
-                    "Snapshot " + snapshot.name()
-                            + " has no recovery point up to that time. Choose a time from holdfast snapshot list VM, or leave it out.",
-                    "快照 " + snapshot.name() + " 在该时刻之前没有恢复点。请从 holdfast snapshot list VM 中选择时刻，或不指定时刻。");
+            throw SnapshotText.SNAPSHOT_NO_POINT.refusal(snapshot.name());
         }
         return meant;
     }

@@ -44,13 +44,7 @@ public final class Fields {
             requireStorable("", node);
             return new Fields(node, "");
         } catch (StreamConstraintsException beyond) {
-            throw ProblemException.said(
-                    400,
-                    "body-too-deep",
-                    null,
-                    "The body is nested more than " + RequestJson.DEEPEST
-                            + " levels deep, or has an endless number or name. Send one object, as openapi.yaml describes.",
-                    "请求体嵌套超过 " + RequestJson.DEEPEST + " 层，或含有过长的数字或名称。请按 openapi.yaml 的说明发送一个对象。");
+            throw ProblemException.said(400, null, ViewText.BODY_TOO_DEEP.of(RequestJson.DEEPEST));
         } catch (JsonProcessingException failure) {
             // The parser's own words would quote the body, which may hold a password.
             JsonLocation place = failure.getLocation();

@@ -212,14 +212,7 @@ public final class DeviceRoutes {
 
     /** A BIOS boots only its first disk, and nothing would tell why the guest stays dark. */
     private static Api.Text beside(Disk disk, List<String> vacated) {
-        return Words.fill(
-                        "plug-beside-free-place",
-                        "{0} has a new place, not that of the former {1}. To stand in for that disk, a disk must be plugged "
-                                + "with --replaces {2}. To boot from this one, use vm set --boot-disk {0}.",
-                        "{0} 位于新位置，而不是原 {1} 的位置。要替代原磁盘，插入时须加上 --replaces {2}。要从这块磁盘启动，请使用 vm set --boot-disk {0}。",
-                        disk.id(),
-                        String.join(", ", vacated),
-                        vacated.getFirst())
+        return VmText.PLUG_BESIDE_FREE_PLACE.of(disk.id(), String.join(", ", vacated), vacated.getFirst())
                 .text();
     }
 

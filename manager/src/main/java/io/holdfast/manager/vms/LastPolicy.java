@@ -21,13 +21,7 @@ record LastPolicy(Supplier<Collection<BackupPolicy>> policies) {
         return all.stream()
                 .filter(policy -> policy.covers(before))
                 .findFirst()
-                .map(left -> List.of(Words.fill(
-                                "left-last-backup-policy",
-                                "{0} has left its last backup policy, {1}, and is no longer backed up. To undo that, add the tag {2} again.",
-                                "{0} 已退出其最后一个备份策略 {1}，不再被备份。如需撤销，请重新添加标签 {2}。",
-                                after.name(),
-                                left.name(),
-                                left.tag())
+                .map(left -> List.of(VmText.LEFT_LAST_BACKUP_POLICY.of(after.name(), left.name(), left.tag())
                         .text()))
                 .orElse(null);
     }

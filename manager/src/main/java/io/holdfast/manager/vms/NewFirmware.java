@@ -44,12 +44,7 @@ record NewFirmware(
         Volume.Source source = source(hardware);
         if (!hardware.firmware().uefi()) {
             if (fields.has(DATASTORE)) {
-                throw ProblemException.said(
-                        422,
-                        "firmware-datastore",
-                        DATASTORE,
-                        "A virtual machine with a BIOS has no firmware volume. Leave the firmware datastore out, or choose UEFI.",
-                        "使用 BIOS 的虚拟机没有固件卷。请不要指定固件数据存储，或改用 UEFI。");
+                throw ProblemException.said(422, DATASTORE, VmText.FIRMWARE_DATASTORE.of());
             }
             return null;
         }
@@ -89,12 +84,7 @@ record NewFirmware(
                 || volume.image()
                 || volume.sizeBytes() != Disk.FIRMWARE_BYTES
                 || state.vms().values().stream().anyMatch(volume::usedBy)) {
-            throw ProblemException.said(
-                    422,
-                    "firmware-volume",
-                    VOLUME,
-                    "Only a virtual machine with UEFI takes a firmware volume, and only one that a deleted VM has left. Check both.",
-                    "只有使用 UEFI 的虚拟机才能接收固件卷，且该卷须为已删除虚拟机留下的固件卷。请检查这两项。");
+            throw ProblemException.said(422, VOLUME, VmText.FIRMWARE_VOLUME.of());
         }
         return new Volume.Source.Firmware(
                 new Volume.Source.Copy(volume.datastore(), volume.file(), volume.format()), null, newTpm);
@@ -122,12 +112,7 @@ record NewFirmware(
                     new Volume.Source.Copy(volume.datastore(), volume.file(), volume.format()), null, newTpm);
         }
         if (!newTpm && model == null) {
-            throw ProblemException.said(
-                    422,
-                    "tpm-state",
-                    TPM_STATE,
-                    "There is no TPM to copy. Only a clone, or a template with the same kind of UEFI, brings one along.",
-                    "没有可复制的 TPM。只有克隆，或使用同一种 UEFI 的模板，才能带上 TPM。");
+            throw ProblemException.said(422, TPM_STATE, VmText.TPM_STATE.of());
         }
         return null;
     }

@@ -354,12 +354,7 @@ public final class NewVm {
                 state, disks.getFirst().path("image"), disks.getFirst().text("image"));
         if (image.template() instanceof Template template
                 && !template.otherDisks().isEmpty()) {
-            doubts.add(Words.fill(
-                    "template-first-disk",
-                    "{0} has only the first disk of template {1}. To get all its disks, deploy the template.",
-                    "{0} 只有模板 {1} 的第一块磁盘。如需全部磁盘，请部署该模板。",
-                    name,
-                    image.name()));
+            doubts.add(VmText.TEMPLATE_FIRST_DISK.of(name, image.name()));
         }
         return image.template();
     }

@@ -42,19 +42,14 @@ record OperationRoutes(Directory directory) {
     private static Api.VmOperation view(VmOperation operation, Judgement judgement) {
         Api.VmOperation view = new Api.VmOperation()
                 .operation(Texts.code(operation))
-                .title(Texts.translations(operation.english, operation.chinese))
+                .title(Texts.translations(operation.english(), operation.chinese()))
                 .verdict(Texts.code(judgement.outcome()));
         if (judgement.condition() instanceof VmCondition condition) {
-            view.condition(new Words(Texts.code(condition), condition.english, condition.chinese).text());
+            view.condition(new Words(Texts.code(condition), condition.english(), condition.chinese()).text());
         }
         if (judgement.refusal() instanceof Rejected refusal && refusal.message() == Refusal.REJECT_MOVE) {
             // The core's sentence names a target host.
-            return view.refusal(Words.fill(
-                            Texts.code(refusal.message()),
-                            "{0} cannot be migrated: {1}.",
-                            "无法迁移 {0}：{1}。",
-                            refusal.arguments().getFirst(),
-                            Words.ofArgument(refusal.arguments().getLast()))
+            return view.refusal(VmText.NO_MIGRATION.of(refusal.arguments().getFirst(), Words.ofArgument(refusal.arguments().getLast())).withCode(Texts.code(refusal.message()))
                     .text());
         }
         return VmOperations.problem(operation, judgement) instanceof ProblemException refused

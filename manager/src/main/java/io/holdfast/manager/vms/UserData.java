@@ -50,12 +50,7 @@ final class UserData {
             return text;
         }
         if (!head.startsWith(CONFIG)) {
-            ProblemException ignored = ProblemException.said(
-                    422,
-                    "user-data-kind",
-                    field,
-                    "Cloud-init would ignore this user data. Begin it with the line #cloud-config, or with #! for a script.",
-                    "cloud-init 会忽略这份用户数据。首行请写 #cloud-config；脚本请以 #! 开头。");
+            ProblemException ignored = ProblemException.said(422, field, VmText.USER_DATA_KIND.of());
             if (MEANT_AS_CONFIG.matcher(head).find()) {
                 throw ignored;
             }
@@ -83,12 +78,6 @@ final class UserData {
                 line = marked.getProblemMark().getLine();
             }
         }
-        throw ProblemException.said(
-                422,
-                "user-data-yaml",
-                field,
-                "Cloud-init would ignore this user data: from line " + (line + 1)
-                        + " on it is no YAML of the form \"name: value\". Check the colons, and indent with blanks.",
-                "cloud-init 会忽略这份用户数据：从第 " + (line + 1) + " 行起不是“名称: 值”形式的 YAML。请检查冒号，并使用空格缩进。");
+        throw ProblemException.said(422, field, VmText.USER_DATA_YAML.of(line + 1));
     }
 }

@@ -66,21 +66,14 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
                 throw none;
             }
             Host host = able(state, false, datastores);
-            warn.accept(Words.fill(
-                    "import-no-windows",
-                    "A Windows guest would get no drivers. {0}",
-                    "Windows 客户机将无法安装驱动。{0}",
-                    Words.of(none)));
+            warn.accept(VolumeText.IMPORT_NO_WINDOWS.of(Words.of(none)));
             return host;
         }
     }
 
     private Host able(State state, boolean windows, Datastore... datastores) {
         if (state.cluster().architecture() != Architecture.X86_64) {
-            throw ProblemException.refused(
-                    "import-drivers-x86",
-                    "Drivers can be installed only in an x86_64 cluster. Import the VM without them.",
-                    "只有 x86_64 集群支持安装驱动。请在导入时不安装驱动。");
+            throw VolumeText.IMPORT_DRIVERS_X86.refusal();
         }
         ConvertGuest.Builder asked = ConvertGuest.newBuilder();
         if (windows) {
@@ -100,11 +93,7 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
             last = " (" + failed.host() + ": " + failed.reason() + ")";
         }
         String install = "apt-get install virt-v2v nbdkit libnbd-bin" + (windows ? " rhsrvany" : "");
-        throw ProblemException.refused(
-                "import-no-converter",
-                "No connected host of datastore " + datastores[0].name() + " can install drivers" + last
-                        + ". Type on one of its hosts: " + install,
-                "数据存储 " + datastores[0].name() + " 的已连接主机均无法安装驱动" + last + "。请在其中一台主机上执行：" + install);
+        throw VolumeText.IMPORT_NO_CONVERTER.refusal(datastores[0].name(), Words.verbatim(last), Words.verbatim(install));
     }
 
     /**
@@ -143,12 +132,7 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
                     before.passthrough());
             return vm.withDisks(disks).withHardware(vm.hardware().withDevices(after));
         } catch (HostSessions.Refusal refused) {
-            throw ProblemException.refused(
-                    "import-not-converted",
-                    "Host " + host.name() + " could not convert " + vm.name() + ": " + refused.getMessage()
-                            + ". Install the drivers in the guest, or mend this and import it again.",
-                    "主机 " + host.name() + " 未能转换 " + vm.name() + "：" + refused.getMessage()
-                            + "。请在客户机内安装驱动，或排除原因后重新导入。");
+            throw VolumeText.IMPORT_NOT_CONVERTED.refusal(host.name(), vm.name(), refused.getMessage());
         }
     }
 
@@ -156,10 +140,7 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
     public static @Nullable ProblemException lacking(Vm converted) {
         return converted.hardware().devices().diskBus() != GuestDevices.DiskBus.SATA
                 ? null
-                : ProblemException.refused(
-                        "import-no-virtio",
-                        "virt-v2v has found no virtio drivers. For Windows, upload virtio-win.iso, and name it in the import.",
-                        "virt-v2v 未找到 virtio 驱动。对于 Windows，请上传 virtio-win.iso，并在导入时指定它。");
+                : VolumeText.IMPORT_NO_VIRTIO.refusal();
     }
 
     private static CopyVolume.Builder source(State state, Volume volume) {

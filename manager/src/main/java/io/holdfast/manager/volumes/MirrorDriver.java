@@ -1,5 +1,6 @@
 package io.holdfast.manager.volumes;
 
+import io.holdfast.manager.problem.Words;
 import io.holdfast.core.Request.MirrorReported;
 import io.holdfast.core.Request.MirrorReported.Found;
 import io.holdfast.core.State;
@@ -53,23 +54,10 @@ public final class MirrorDriver {
         String name = vm == null ? mirror.vm().value() : vm.name();
         boolean ended = mirror.problem().isEmpty();
         // To a database from a backup, a move that has finished since looks like one whose run has ended.
-        String english = ended
-                ? " Was the manager restored from a backup since? Then that volume may be the newer disk: look first."
-                : "";
-        String chinese = ended ? "如果此后曾从备份恢复管理节点，该卷可能才是较新的磁盘，请先核实。" : "";
-        return new VolumeMaker.Progress(
-                0,
-                ProblemException.refused(
-                        "disk-move-failed",
-                        "The migration has failed: %s. %s keeps its old disk. Delete volume %s, and migrate the disk again."
-                                        .formatted(
-                                                ended ? "the guest's run has ended" : mirror.problem(),
-                                                name,
-                                                volume.name())
-                                + english,
-                        "磁盘迁移失败：%s。%s 仍使用原磁盘。请删除卷 %s 后重新迁移。"
-                                        .formatted(ended ? "虚拟机的本次运行已结束" : mirror.problem(), name, volume.name())
-                                + chinese));
+        Words why = ended
+                ? VolumeText.DISK_MOVE_RUN_ENDED.of(name, volume.name())
+                : VolumeText.DISK_MOVE_FAILED.of(mirror.problem(), name, volume.name());
+        return new VolumeMaker.Progress(0, ProblemException.said(409, null, why.withCode(VolumeText.DISK_MOVE_FAILED.code())));
     }
 
     /** Asks the host again, unless a question is open. Returns at once. */
@@ -83,11 +71,7 @@ public final class MirrorDriver {
     public void letGo(ClusterLoop loop, Volume volume) {
         advance(loop, volume.id());
         if (loop.state().volumes().get(volume.id()) instanceof Volume now && now.source() != null) {
-            throw ProblemException.refused(
-                    "disk-move-not-cancelled",
-                    "The host has not yet confirmed that it has given the migration up. Delete volume %s again later."
-                            .formatted(volume.name()),
-                    "主机尚未确认已放弃迁移。请稍后再次删除卷 %s。".formatted(volume.name()));
+            throw VolumeText.DISK_MOVE_NOT_CANCELLED.refusal(volume.name());
         }
     }
 

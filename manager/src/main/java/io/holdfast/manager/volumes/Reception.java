@@ -155,11 +155,7 @@ public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn)
     /** An older agent overlooks that a volume is to be shared, so the host has to confirm it. */
     public static void requireSharing(String volume, DiskFormat wanted, DiskContent seen) {
         if (wanted.shared() && !(seen.getShared() && seen.getFormat().equals("raw"))) {
-            throw ProblemException.refused(
-                    "disk-not-shareable",
-                    volume
-                            + " cannot be shared. It must be raw, and on Ceph without an exclusive lock. If it is, upgrade the hosts.",
-                    volume + " 无法共享。它必须是 raw 格式，在 Ceph 上还不能启用独占锁。如已满足，请升级主机。");
+            throw VolumeText.DISK_NOT_SHAREABLE.refusal(volume);
         }
     }
 

@@ -99,11 +99,7 @@ record VmEncryption(Frame frame, VolumeWorks works) {
     private Answer answer(State state, Vm vm) {
         List<Api.Text> files = EncryptedVms.plainDisks(vm).stream()
                 .filter(disk -> state.volumes().values().stream().noneMatch(volume -> volume.is(disk)))
-                .map(disk -> Words.fill(
-                                "plain-file-stays",
-                                "The plain file {0} stays on its datastore. Delete it there when the VM is encrypted.",
-                                "明文文件 {0} 会保留在数据存储上。请在虚拟机加密完成后将其删除。",
-                                disk.volume())
+                .map(disk -> VolumeText.PLAIN_FILE_STAYS.of(disk.volume())
                         .text())
                 .toList();
         return new Answer(

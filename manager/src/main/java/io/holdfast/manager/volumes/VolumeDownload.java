@@ -72,10 +72,6 @@ public final class VolumeDownload {
     }
 
     private ProblemException inUse() {
-        return ProblemException.refused(
-                "volume-in-use",
-                "Volume " + volume.name()
-                        + " is unfinished, or its VM runs. Download it when it is ready and the VM is off.",
-                "卷 " + volume.name() + " 尚未就绪，或其虚拟机正在运行。请在卷就绪且虚拟机关机后下载。");
+        return VolumeText.VOLUME_IN_USE.refusal(volume.name());
     }
 }

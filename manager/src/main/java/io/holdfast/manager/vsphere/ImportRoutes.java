@@ -255,10 +255,7 @@ final class ImportRoutes {
                 .filter(volume ->
                         !disk.readOnly() && !volume.image() && !volume.sha256().isEmpty())
                 .findFirst()
-                .orElseThrow(() -> ProblemException.refused(
-                        "import-not-uploaded",
-                        "Disk " + disk.volume() + " is no uploaded, writable volume. Upload each disk, and name it.",
-                        "磁盘 " + disk.volume() + " 不是已上传的可写卷。请先上传每块磁盘，再指定它们。"));
+                .orElseThrow(() -> UploadText.IMPORT_NOT_UPLOADED.refusal(disk.volume()));
     }
 
     private static @Nullable Volume virtioWin(Fields fields, State state) {

@@ -1,0 +1,9 @@
+package io.holdfast.manager.backups;
+
+import io.holdfast.manager.problem.Catalogue;
+
+/** Answers to a change of a repository or a policy. */
+enum SettingsText implements Catalogue {
+    PASSWORD_FORM,
+    VMS_LEFT_LAST_BACKUP_POLICY
+}

@@ -1,0 +1,38 @@
+package io.holdfast.manager.problem;
+
+/** Names of kinds, which stand as arguments of a problem. Callers give the English one. */
+enum KindText implements Catalogue {
+    STRING,
+    NUMBER,
+    NULL,
+    WHOLE_NUMBER,
+    SMALL_NUMBER,
+    TRUE_OR_FALSE,
+    OBJECT,
+    LIST,
+    NOBODY_KNOWN,
+    SUPERVISOR_IS_SILENT,
+    NOT_FIT,
+    MANAGER_IS_NO_STANDBY,
+    ACCOUNT,
+    PASSKEY,
+    TOKEN,
+    CLUSTER,
+    HOST,
+    RACK,
+    SILENCE,
+    THRESHOLD,
+    NETWORK,
+    DATASTORE,
+    REPOSITORY,
+    BACKUP_POLICY,
+    BACKUP,
+    JOB,
+    TASK,
+    VOLUME,
+    FOLDER,
+    VIRTUAL_MACHINE,
+    RULE,
+    RECEIVER,
+    FAILOVER
+}

@@ -1,0 +1,19 @@
+package io.holdfast.manager.volumes;
+
+import io.holdfast.manager.problem.Catalogue;
+
+/** Answers to work on volumes. */
+enum VolumeText implements Catalogue {
+    DISK_MOVE_FAILED,
+    DISK_MOVE_RUN_ENDED,
+    IMPORT_DRIVERS_X86,
+    IMPORT_NO_CONVERTER,
+    IMPORT_NOT_CONVERTED,
+    IMPORT_NO_VIRTIO,
+    IMPORT_NO_WINDOWS,
+    DISK_MOVE_NOT_CANCELLED,
+    DISK_NOT_SHAREABLE,
+    PLAIN_FILE_STAYS,
+    VOLUME_IN_USE,
+    UPLOAD_GIVEN_UP
+}
