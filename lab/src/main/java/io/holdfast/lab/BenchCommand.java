@@ -1,6 +1,24 @@
 package io.holdfast.lab;
 
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.backups.BackupBench;
+import io.holdfast.lab.failover.FailoverBench;
+import io.holdfast.lab.failover.MigrationBench;
+import io.holdfast.lab.failover.PeersBench;
+import io.holdfast.lab.guests.GuestFenceBench;
+import io.holdfast.lab.guests.ServiceBench;
+import io.holdfast.lab.management.ManagementBench;
+import io.holdfast.lab.management.ManagementTrouble;
+import io.holdfast.lab.pauses.NfsCluster;
+import io.holdfast.lab.pauses.PausesBench;
+import io.holdfast.lab.planes.PlanesBench;
+import io.holdfast.lab.setups.SetupsBench;
+import io.holdfast.lab.sites.SitesBench;
+import io.holdfast.lab.sizes.SizesBench;
+import io.holdfast.lab.storage.StorageBench;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.StoryResult;
+import io.holdfast.lab.vsphere.ImportBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,7 +122,7 @@ final class BenchCommand implements Callable<Integer> {
                 throw new LabException("--hosts " + options.hosts() + ": the case rack needs three hosts or more");
             }
             Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
-            file.ifPresent(DemoCommand::checkWritable);
+            file.ifPresent(StoryResult::checkWritable);
             if (LabLauncher.inside()) {
                 FailoverBench bench = new FailoverBench(options, trials, chosen, Terminal.standard());
                 return nfs ? bench.runOnNfs(file) : bench.run(file);
@@ -150,7 +168,7 @@ final class BenchCommand implements Callable<Integer> {
                 throw new LabException("--hosts " + options.hosts() + ": a move needs two hosts or more");
             }
             Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
-            file.ifPresent(DemoCommand::checkWritable);
+            file.ifPresent(StoryResult::checkWritable);
             return LabLauncher.inside()
                     ? new MigrationBench(Session.begin(options, Terminal.standard()), Terminal.standard())
                             .run(moves, megabits, ways, file)
@@ -198,7 +216,7 @@ final class BenchCommand implements Callable<Integer> {
                     ? ManagementTrouble.all()
                     : faults.stream().map(ManagementTrouble::named).toList();
             Optional<Path> file = Optional.ofNullable(json).map(Path::toAbsolutePath);
-            file.ifPresent(DemoCommand::checkWritable);
+            file.ifPresent(StoryResult::checkWritable);
             return LabLauncher.inside()
                     ? new ManagementBench(options, trials, chosen, Terminal.standard()).run(file)
                     : Instance.launch(keep, true);

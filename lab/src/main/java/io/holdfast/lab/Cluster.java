@@ -2,6 +2,15 @@ package io.holdfast.lab;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.output.Progress;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.evidence.DiskJournal;
+import io.holdfast.lab.machines.BmcSimulator;
+import io.holdfast.lab.machines.CephServer;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.machines.StorageServer;
+import io.holdfast.lab.management.ManagementPair;
+import io.holdfast.lab.system.Waiting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,13 +28,13 @@ import java.util.stream.IntStream;
  */
 public final class Cluster {
 
-    static final String CLUSTER = "default";
+    public static final String CLUSTER = "default";
     private static final String DATASTORE = "san";
     private static final String BUSINESS = "business";
     private static final long VM_MEMORY_BYTES = 96L << 20;
     private static final long CONNECT_LIMIT_MILLIS = 120_000;
     private static final long RUNNING_LIMIT_MILLIS = 120_000;
-    static final long PAIR_LIMIT_MILLIS = 180_000;
+    public static final long PAIR_LIMIT_MILLIS = 180_000;
     private static final long LOOK_EVERY_MILLIS = 100;
     private static final long NOTICED_MILLIS = 2_000;
 
@@ -33,7 +42,7 @@ public final class Cluster {
     private final ManagerClient client;
     private final ManagerClient onNode;
 
-    Cluster(Lab lab) {
+    public Cluster(Lab lab) {
         this.lab = lab;
         this.client = lab.client();
         this.onNode =
@@ -58,7 +67,7 @@ public final class Cluster {
     }
 
     /** Gives its version. */
-    String startManager() {
+    public String startManager() {
         lab.manager().start();
         Waiting.until(
                 () -> client.answers(),
@@ -73,13 +82,13 @@ public final class Cluster {
         return new Api.Status(client.get("/status")).version();
     }
 
-    String addHosts(Progress.Step step) {
+    public String addHosts(Progress.Step step) {
         lab.hosts().forEach(this::addHost);
         awaitHosts(step);
         return lab.hosts().size() + " hosts connected";
     }
 
-    void addHost(LabHost host) {
+    public void addHost(LabHost host) {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("name", host.name());
         body.put("cluster", CLUSTER);
@@ -93,7 +102,7 @@ public final class Cluster {
     }
 
     /** The field {@code bmc} of that host. */
-    Map<String, ?> bmc(LabHost host) {
+    public Map<String, ?> bmc(LabHost host) {
         return Map.of(
                 "address",
                 lab.bmc(host).address(),
@@ -106,12 +115,12 @@ public final class Cluster {
     }
 
     /** Whether the BMCs of this lab can show a sign of life. */
-    boolean showsSigns() {
+    public boolean showsSigns() {
         return lab.options().bmc() && !lab.options().redfish();
     }
 
     /** Whether this host's BMC gets a sign of life from now on. Returns when the manager believes one that it gets. */
-    void signOfLife(LabHost host, boolean given) {
+    public void signOfLife(LabHost host, boolean given) {
         host.signOfLife(given);
         Waiting.until(
                 () -> !given
@@ -146,15 +155,15 @@ public final class Cluster {
     }
 
     /** Whether every host is connected and well, and holds its leases. */
-    boolean well() {
+    public boolean well() {
         return well(client);
     }
 
-    static boolean well(ManagerClient client) {
+    public static boolean well(ManagerClient client) {
         return client.hosts().stream().allMatch(Cluster::well);
     }
 
-    static boolean well(Api.Host host) {
+    public static boolean well(Api.Host host) {
         return holdsLeases(host) && host.agent().state().equals("connected");
     }
 
@@ -164,18 +173,18 @@ public final class Cluster {
                 .count();
     }
 
-    String hostStates() {
+    public String hostStates() {
         return client.hosts().stream()
                 .map(host -> host.name() + " " + host.state())
                 .collect(Collectors.joining(", "));
     }
 
-    void enrol(LabHost host) {
+    public void enrol(LabHost host) {
         host.enrol(enrolment(host.name(), settings(lab)));
     }
 
     /** What the agent of a {@link LabHost} needs beside the manager's settings. */
-    static Map<String, String> settings(Lab lab) {
+    public static Map<String, String> settings(Lab lab) {
         Map<String, String> own = new LinkedHashMap<>();
         own.put("boot.id.file", "/run/boot-id");
         own.put("watchdog.path", "/dev/watchdog");
@@ -184,11 +193,11 @@ public final class Cluster {
     }
 
     /** The files of a host's agent, by their names; {@code own} are settings beside the manager's. */
-    Map<String, String> enrolment(String host, Map<String, String> own) {
+    public Map<String, String> enrolment(String host, Map<String, String> own) {
         return enrolment(onNode, host, own);
     }
 
-    static Map<String, String> enrolment(ManagerClient onNode, String host, Map<String, String> own) {
+    public static Map<String, String> enrolment(ManagerClient onNode, String host, Map<String, String> own) {
         Api.Enrolment bundle = new Api.Enrolment(onNode.post("/hosts/" + host + "/enrolment", Map.of()));
         String properties = bundle.agentProperties();
         StringBuilder lines = new StringBuilder();
@@ -250,7 +259,7 @@ public final class Cluster {
         awaitRenewals();
     }
 
-    void awaitRenewals() {
+    public void awaitRenewals() {
         Set<String> before = renewals();
         Waiting.until(
                 () -> Collections.disjoint(before, renewals()),
@@ -275,7 +284,7 @@ public final class Cluster {
         return held && host.state().equals("ok");
     }
 
-    void addVms() {
+    public void addVms() {
         for (int number = 1; number <= lab.options().vms(); number++) {
             Map<String, Object> body = new LinkedHashMap<>();
             body.put("name", Lab.vmName(number));
@@ -300,7 +309,7 @@ public final class Cluster {
     }
 
     /** The field {@code boot} of a guest that writes a journal, with more words for its command line. */
-    Map<String, ?> boot(String vm, String more) {
+    public Map<String, ?> boot(String vm, String more) {
         return Map.of(
                 "kernel",
                 lab.paths().guest().resolve("vmlinux").toString(),
@@ -312,7 +321,7 @@ public final class Cluster {
     }
 
     /** Puts right what faults have broken, and waits until every host may take VMs again. */
-    void mend(Progress.Step step) {
+    public void mend(Progress.Step step) {
         lab.restore();
         if (lab.manager() instanceof ManagementPair pair) {
             pair.awaitWell(PAIR_LIMIT_MILLIS);
@@ -330,7 +339,7 @@ public final class Cluster {
     }
 
     /** Moves a running VM, and waits until it has arrived. */
-    void move(String vm, String host) {
+    public void move(String vm, String host) {
         client.post("/vms/" + vm + "/actions/move", Map.of("host", host));
         Waiting.until(
                 () -> vmsOn(host).contains(vm),
@@ -341,12 +350,12 @@ public final class Cluster {
     }
 
     /** Powers a VM off, and waits for that. */
-    void stop(String vm) {
+    public void stop(String vm) {
         client.post("/vms/" + vm + "/actions/stop", Map.of("force", true));
         awaitState(vm, "stopped");
     }
 
-    void awaitState(String vm, String state) {
+    public void awaitState(String vm, String state) {
         Waiting.until(
                 () -> client.vm(vm).state().equals(state),
                 LOOK_EVERY_MILLIS,
@@ -355,7 +364,7 @@ public final class Cluster {
     }
 
     /** Starts all VMs, and waits until every guest writes. */
-    void startVms(Progress.Step step) {
+    public void startVms(Progress.Step step) {
         vmNames().forEach(vm -> client.post("/vms/" + vm + "/actions/start", Map.of()));
         awaitWriting(step, lab.clock());
     }
@@ -399,7 +408,7 @@ public final class Cluster {
     }
 
     /** A VM's state, place and reason for waiting, in a few words. */
-    String describe(String vm) {
+    public String describe(String vm) {
         Api.Vm found = client.vm(vm);
         String reason = found.recovery().waiting().text().en();
         return found.state() + " on " + (found.hasHost() ? found.host().name() : "no host")
@@ -421,7 +430,7 @@ public final class Cluster {
     }
 
     /** So many of the hosts that run most VMs. */
-    List<LabHost> busiest(int count) {
+    public List<LabHost> busiest(int count) {
         List<String> places = client.vms().stream().map(vm -> vm.host().name()).toList();
         return lab.hosts().stream()
                 .sorted(Comparator.comparingInt(host -> -Collections.frequency(places, host.name())))
@@ -430,11 +439,11 @@ public final class Cluster {
     }
 
     /** A piece of the work; says what came out of it. */
-    interface Work {
+    public interface Work {
         String run(Progress.Step step);
     }
 
-    static void step(Progress progress, String title, Work work) {
+    public static void step(Progress progress, String title, Work work) {
         Progress.Step step = progress.begin(title);
         try {
             step.done(work.run(step));

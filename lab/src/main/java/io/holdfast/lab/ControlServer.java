@@ -1,5 +1,8 @@
 package io.holdfast.lab;
 
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Pipe;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,24 +23,24 @@ import java.util.function.Function;
  * The lab's two Unix-domain sockets, reachable from outside its namespaces through its folder: one obeys lines
  * ({@code fault power-cut host1}, {@code chassis off host1}, {@code status}), one leads to the manager's REST port.
  */
-final class ControlServer {
+public final class ControlServer {
 
     private final LabPaths paths;
     private final Function<List<String>, String> obey;
 
-    ControlServer(LabPaths paths, Function<List<String>, String> obey) {
+    public ControlServer(LabPaths paths, Function<List<String>, String> obey) {
         this.paths = paths;
         this.obey = obey;
     }
 
     /** Listens until the lab ends. @param rest connects to the manager's REST port */
-    void start(Pipe.Connector rest) {
+    public void start(Pipe.Connector rest) {
         accept(paths.controlSocket(), this::answer);
         lead(paths.restSocket(), rest);
     }
 
     /** Makes a socket that leads to a manager's REST port. */
-    static void lead(Path socket, Pipe.Connector rest) {
+    public static void lead(Path socket, Pipe.Connector rest) {
         accept(socket, client -> Pipe.join(client, rest));
     }
 

@@ -1,7 +1,9 @@
 package io.holdfast.lab;
 
 import io.holdfast.cli.output.Terminal;
-import java.nio.file.Files;
+import io.holdfast.lab.machines.HostPrograms;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.StoryResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,7 @@ final class DemoCommand implements Callable<Integer> {
         Fault.Call call = Fault.Call.parse(List.of(fault == null ? "power-cut" : fault), Optional.of("host1"));
         checkHost(call, options);
         Optional<Path> file = Optional.ofNullable(report).map(Path::toAbsolutePath);
-        file.ifPresent(DemoCommand::checkWritable);
+        file.ifPresent(StoryResult::checkWritable);
         return LabLauncher.inside()
                 ? new Demo(options, call, once, file, Terminal.standard()).run(fault == null)
                 : Instance.launch(size.keep, options.pair(), HostPrograms.OF_MACHINE);
@@ -56,12 +58,5 @@ final class DemoCommand implements Callable<Integer> {
                         + options.hosts());
             }
         });
-    }
-
-    static void checkWritable(Path file) {
-        Path folder = file.getParent();
-        if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(file)) {
-            throw new LabException("" + file + ": the file can't be written; name one in a folder that exists");
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.holdfast.lab;
 
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.system.LabException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +48,7 @@ public enum Fault {
     RECONNECT(Target.NODE, false, "cut-off, cut-off-peer and pulled cables of the pair are undone");
 
     /** What a fault is done to. */
-    enum Target {
+    public enum Target {
         /** The lab as a whole; no machine is named. */
         LAB,
         /** A hypervisor host; power and cable also of a machine of the management pair. */
@@ -66,7 +68,7 @@ public enum Fault {
     }
 
     /** What it is done to. */
-    Target target() {
+    public Target target() {
         return target;
     }
 
@@ -105,7 +107,7 @@ public enum Fault {
          * @param defaultHost the host where none is named
          * @throws LabException saying which word is wrong and what there is
          */
-        static Call parse(List<String> words, Optional<String> defaultHost) {
+        public static Call parse(List<String> words, Optional<String> defaultHost) {
             if (words.isEmpty()) {
                 throw new LabException("no fault was named; there are: " + all());
             }

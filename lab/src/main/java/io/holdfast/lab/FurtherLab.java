@@ -1,6 +1,7 @@
 package io.holdfast.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.holdfast.lab.system.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A process has only one lab. A bench that needs another one starts itself again. */
-final class FurtherLab {
+public final class FurtherLab {
 
     private FurtherLab() {}
 
@@ -18,7 +19,8 @@ final class FurtherLab {
      *
      * @return its exit code
      */
-    static int bench(List<String> arguments, Map<String, Object> figures) throws IOException, InterruptedException {
+    public static int bench(List<String> arguments, Map<String, Object> figures)
+            throws IOException, InterruptedException {
         Path part = Files.createTempFile("holdfast-bench", ".json");
         try {
             List<String> command = new ArrayList<>(

@@ -2,6 +2,14 @@ package io.holdfast.lab;
 
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.machines.HostPrograms;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.management.ManagerNode;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Pipe;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -25,7 +33,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * that leads to the manager. When this process ends, for whatever reason, the kernel ends the tree (PR_SET_PDEATHSIG,
  * and the death of the first process of a pid namespace).
  */
-final class Instance {
+public final class Instance {
 
     static final int FIRST_PORT = ManagerNode.REST_PORT;
     private static final int PORTS = 20;
@@ -44,12 +52,12 @@ final class Instance {
      * @return its exit code
      * @throws LabException when the machine lacks something, saying what and what to do
      */
-    static int launch(boolean keep, boolean pair) {
+    public static int launch(boolean keep, boolean pair) {
         return launch(keep, pair, HostPrograms.OF_RELEASE);
     }
 
     /** The same, with these programs in its hosts. */
-    static int launch(boolean keep, boolean pair, HostPrograms hosts) {
+    public static int launch(boolean keep, boolean pair, HostPrograms hosts) {
         Preflight.check(pair);
         Programs programs = Programs.here();
         removeStale();
@@ -106,12 +114,12 @@ final class Instance {
     }
 
     /** Of the lab that this process launches. */
-    static Path folder() {
+    public static Path folder() {
         return LABS.resolve(String.valueOf(ProcessHandle.current().pid()));
     }
 
     /** A text among the lab's resources. */
-    static String text(String name) {
+    public static String text(String name) {
         try (InputStream in = resource(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -128,7 +136,7 @@ final class Instance {
     }
 
     /** The guests' kernel and initial file system, made once for this repository. */
-    static Path prepareGuest(Programs programs) {
+    public static Path prepareGuest(Programs programs) {
         Path target = programs.home().resolve(".tools/lab/guest");
         try (Progress progress = new Progress(Terminal.standard())) {
             Path source = programs.home().resolve(".tools/lab/guest-source");

@@ -1,5 +1,30 @@
 package io.holdfast.lab;
 
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.client.RootKey;
+import io.holdfast.lab.evidence.DiskJournal;
+import io.holdfast.lab.evidence.JournalCheck;
+import io.holdfast.lab.evidence.QemuWatch;
+import io.holdfast.lab.evidence.WriterCheck;
+import io.holdfast.lab.machines.BmcSimulator;
+import io.holdfast.lab.machines.CephServer;
+import io.holdfast.lab.machines.Fabric;
+import io.holdfast.lab.machines.HostPrograms;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.machines.SharedDirectory;
+import io.holdfast.lab.machines.StorageServer;
+import io.holdfast.lab.management.Management;
+import io.holdfast.lab.management.ManagementFaults;
+import io.holdfast.lab.management.ManagementPair;
+import io.holdfast.lab.management.ManagerNode;
+import io.holdfast.lab.system.Clock;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Parallel;
+import io.holdfast.lab.system.ProcessTable;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -54,12 +79,12 @@ public final class Lab {
     }
 
     /** Makes what manages the lab's hosts. */
-    interface Managing {
+    public interface Managing {
         Management make(LabPaths paths, Fabric fabric, Programs programs);
     }
 
     /** The same with a management of the caller's choice. */
-    Lab(LabOptions options, Managing managing) {
+    public Lab(LabOptions options, Managing managing) {
         this.options = options;
         this.paths = LabPaths.INSIDE;
         this.programs = Programs.here();
@@ -86,7 +111,7 @@ public final class Lab {
     }
 
     /** Name of VM N. */
-    static String vmName(int number) {
+    public static String vmName(int number) {
         return "vm" + number;
     }
 
@@ -114,7 +139,7 @@ public final class Lab {
     }
 
     /** Only the switches and the storage server, for hosts of another kind. */
-    void buildWithoutHosts() {
+    public void buildWithoutHosts() {
         SCRIPTS.forEach(script -> install(paths, script));
         RootKey.publish(paths.root());
         fabric.build();
@@ -122,7 +147,7 @@ public final class Lab {
     }
 
     /** From their next power-on on, hosts start their agents by this command. */
-    void agents(List<String> command) {
+    public void agents(List<String> command) {
         List<String> folders = List.of(programs.home().toString(), System.getProperty("java.home"));
         LabHost.write(
                 paths.bin().resolve("programs"),
@@ -130,14 +155,14 @@ public final class Lab {
     }
 
     /** How programs are started. */
-    Programs programs() {
+    public Programs programs() {
         return programs;
     }
 
-    static final Path AGENT_PROPERTIES = Path.of("/etc/holdfast/agent.properties");
+    public static final Path AGENT_PROPERTIES = Path.of("/etc/holdfast/agent.properties");
 
     /** The first host finds out what QEMU can do (seconds); the others, and every later lab, are given the answer. */
-    void bootHosts(List<LabHost> hosts) {
+    public void bootHosts(List<LabHost> hosts) {
         Path known = HostPrograms.capabilities(programs, paths);
         hosts.forEach(host -> host.warm(known));
         if (Files.isDirectory(known)) {
@@ -181,7 +206,7 @@ public final class Lab {
     }
 
     /** Puts a script of the lab where its machines look for it. */
-    static void install(LabPaths paths, String script) {
+    public static void install(LabPaths paths, String script) {
         Path target = paths.bin().resolve(script);
         try (InputStream source = Lab.class.getResourceAsStream("host/" + script)) {
             if (source == null) {
@@ -244,7 +269,7 @@ public final class Lab {
     }
 
     /** The VM whose QEMU {@code qemu-kill} kills on that host: the first that runs there. */
-    String victim(LabHost host) {
+    public String victim(LabHost host) {
         return journals.stream()
                 .map(DiskJournal::vm)
                 .filter(name -> host.qemu(name).isPresent())
@@ -253,7 +278,7 @@ public final class Lab {
     }
 
     /** The host on which a QEMU process of the VM lives. */
-    Optional<String> hostOf(String vm) {
+    public Optional<String> hostOf(String vm) {
         return hosts.stream()
                 .filter(host -> host.qemu(vm).isPresent())
                 .map(LabHost::name)
@@ -261,7 +286,7 @@ public final class Lab {
     }
 
     /** The journal of that VM. */
-    DiskJournal journal(String vm) {
+    public DiskJournal journal(String vm) {
         return journals.stream()
                 .filter(journal -> journal.vm().equals(vm))
                 .findFirst()
@@ -269,7 +294,7 @@ public final class Lab {
     }
 
     /** Now, on the clock of all ground truth: CLOCK_BOOTTIME in nanoseconds. */
-    long clock() {
+    public long clock() {
         return Clock.bootNanos();
     }
 
@@ -331,7 +356,7 @@ public final class Lab {
     }
 
     /** The BMC of that host. */
-    BmcSimulator bmc(LabHost host) {
+    public BmcSimulator bmc(LabHost host) {
         return bmcs.get(host.number() - 1);
     }
 
@@ -341,7 +366,7 @@ public final class Lab {
     }
 
     /** The pair of management nodes. @throws LabException when one manager does the work */
-    ManagementPair pair() {
+    public ManagementPair pair() {
         if (manager instanceof ManagementPair pair) {
             return pair;
         }
@@ -359,27 +384,27 @@ public final class Lab {
     }
 
     /** The Ceph that the storage server can run. */
-    CephServer ceph() {
+    public CephServer ceph() {
         return ceph;
     }
 
     /** The directory of a lab on that kind of storage. */
-    SharedDirectory directory() {
+    public SharedDirectory directory() {
         return directory.orElseThrow();
     }
 
     /** Its switches and cables. */
-    Fabric fabric() {
+    public Fabric fabric() {
         return fabric;
     }
 
     /** The journals, one a VM, in the order of the VMs. */
-    List<DiskJournal> journals() {
+    public List<DiskJournal> journals() {
         return journals;
     }
 
     /** What is known of QEMU processes. */
-    QemuWatch qemus() {
+    public QemuWatch qemus() {
         return qemus;
     }
 
@@ -389,7 +414,7 @@ public final class Lab {
     }
 
     /** Where its files lie. */
-    LabPaths paths() {
+    public LabPaths paths() {
         return paths;
     }
 

@@ -1,6 +1,14 @@
 package io.holdfast.lab;
 
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.everyday.WalkCommand;
+import io.holdfast.lab.installation.InstallationCommand;
+import io.holdfast.lab.machines.HostPrograms;
+import io.holdfast.lab.setups.ReferenceCluster;
+import io.holdfast.lab.setups.Setup;
+import io.holdfast.lab.setups.SetupControl;
+import io.holdfast.lab.soak.Soak;
+import io.holdfast.lab.system.LabException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +35,7 @@ import picocli.CommandLine.Parameters;
             LabLauncher.Up.class,
             DemoCommand.class,
             BenchCommand.class,
-            PlanesBench.Scenarios.class,
+            RunCommand.class,
             InstallationCommand.class,
             Soak.class,
             WalkCommand.class,
@@ -90,12 +98,12 @@ public final class LabLauncher {
     }
 
     /** True in the lab's own namespaces. */
-    static boolean inside() {
+    public static boolean inside() {
         return Boolean.getBoolean("holdfast.lab.inside");
     }
 
     /** The options that every command which builds a lab has. */
-    static final class Size {
+    public static final class Size {
         @Option(names = "--hosts", description = "hypervisor hosts (default 3)")
         int hosts = 3;
 
@@ -112,15 +120,15 @@ public final class LabLauncher {
                 names = "--management",
                 defaultValue = LabOptions.SINGLE,
                 description = "single: one manager; pair: two nodes and an arbiter, with the real database")
-        String management = LabOptions.SINGLE;
+        public String management = LabOptions.SINGLE;
 
         @Option(names = "--redfish", description = "the BMCs speak Redfish instead of IPMI")
         boolean redfish;
 
         @Option(names = "--keep", description = "keep the lab's folder (logs, disks) at the end")
-        boolean keep;
+        public boolean keep;
 
-        LabOptions options(boolean bmc) {
+        public LabOptions options(boolean bmc) {
             return new LabOptions(hosts, vms, bmc, profile).with(management).byRedfish(redfish);
         }
     }
@@ -129,7 +137,7 @@ public final class LabLauncher {
             name = "up",
             mixinStandardHelpOptions = true,
             description = "Builds a cluster and keeps it until Ctrl-C, for faults from another terminal.")
-    static final class Up implements Callable<Integer> {
+    public static final class Up implements Callable<Integer> {
         @Mixin
         Size size = new Size();
 

@@ -1,5 +1,7 @@
 package io.holdfast.lab;
 
+import io.holdfast.lab.system.LabException;
+
 /**
  * What lab to build.
  *
@@ -31,12 +33,12 @@ public record LabOptions(
     }
 
     /** The lease profile that a new cluster has by itself. */
-    static final String DEFAULT_PROFILE = "fast";
+    public static final String DEFAULT_PROFILE = "fast";
 
     static final String SINGLE = "single";
     static final String PAIR = "pair";
 
-    static final int MOST_HOSTS = 8;
+    public static final int MOST_HOSTS = 8;
     static final int MOST_VMS = 32;
     /** W of the profiles, in milliseconds (safety argument, section 4). */
     private static final long STANDARD_WATCHDOG_MILLIS = 6_000;
@@ -75,23 +77,23 @@ public record LabOptions(
     }
 
     /** The same on that storage. @throws LabException when it is neither {@code iscsi} nor {@code ceph} */
-    LabOptions on(String storage) {
+    public LabOptions on(String storage) {
         if (!storage.equals("iscsi") && !storage.equals("ceph")) {
             throw new LabException("--storage " + storage + ": it is iscsi or ceph");
         }
         return on(storage.equals("ceph") ? Storage.CEPH : Storage.ISCSI);
     }
 
-    LabOptions on(Storage other) {
+    public LabOptions on(Storage other) {
         return new LabOptions(hosts, vms, bmc, profile, pair, other, guarded, redfish);
     }
 
-    boolean ceph() {
+    public boolean ceph() {
         return storage == Storage.CEPH;
     }
 
     /** The same for people: with HTTPS and sign-in. */
-    LabOptions forPeople() {
+    public LabOptions forPeople() {
         return new LabOptions(hosts, vms, bmc, profile, pair, storage, true, redfish);
     }
 
@@ -100,11 +102,11 @@ public record LabOptions(
     }
 
     /** The watchdogs' time-out W. */
-    long watchdogMillis() {
+    public long watchdogMillis() {
         return watchdogMillis(profile);
     }
 
-    static long watchdogMillis(String profile) {
+    public static long watchdogMillis(String profile) {
         return profile.equals("fast") ? FAST_WATCHDOG_MILLIS : STANDARD_WATCHDOG_MILLIS;
     }
 }

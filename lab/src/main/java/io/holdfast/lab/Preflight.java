@@ -1,5 +1,7 @@
 package io.holdfast.lab;
 
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

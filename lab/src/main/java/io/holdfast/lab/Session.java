@@ -2,6 +2,12 @@ package io.holdfast.lab;
 
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.evidence.DiskJournal;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.management.ManagementMachine;
+import io.holdfast.lab.management.ManagementPair;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Waiting;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +18,7 @@ import java.util.stream.Collectors;
  * A lab from its first switch to its end, with its control socket: what {@code lab up}, the demo and the bench have in
  * common.
  */
-final class Session {
+public final class Session {
 
     private final Lab lab;
     private final Cluster cluster;
@@ -24,17 +30,17 @@ final class Session {
     }
 
     /** Builds lab and cluster, showing each step. @throws LabException when a step fails */
-    static Session begin(LabOptions options, Terminal terminal) {
+    public static Session begin(LabOptions options, Terminal terminal) {
         return begin(new Lab(options), terminal);
     }
 
     /** The same for a lab that is not built yet. */
-    static Session begin(Lab lab, Terminal terminal) {
+    public static Session begin(Lab lab, Terminal terminal) {
         return begin(lab, false, terminal);
     }
 
     /** Hosts, storage and networks only. */
-    static Session bare(LabOptions options, Terminal terminal) {
+    public static Session bare(LabOptions options, Terminal terminal) {
         return begin(new Lab(options), true, terminal);
     }
 
@@ -58,16 +64,16 @@ final class Session {
         return session;
     }
 
-    Lab lab() {
+    public Lab lab() {
         return lab;
     }
 
-    Cluster cluster() {
+    public Cluster cluster() {
         return cluster;
     }
 
     /** Where a person finds the console. */
-    static String consoleAddress() {
+    public static String consoleAddress() {
         return "https://127.0.0.1:" + Integer.getInteger("holdfast.lab.port", Instance.FIRST_PORT) + "/";
     }
 
@@ -97,7 +103,7 @@ final class Session {
         invite(terminal, lab.client().signInPath(), "host2");
     }
 
-    static void invite(Terminal terminal, String signInPath, String host) {
+    public static void invite(Terminal terminal, String signInPath, String host) {
         String server = consoleAddress().equals("https://127.0.0.1:7480/") ? "" : " --server " + consoleAddress();
         terminal.line("");
         terminal.line("Console   " + signInAddress(signInPath) + "  (this link signs you in once)");

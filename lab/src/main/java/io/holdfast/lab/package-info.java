@@ -1,4 +1,4 @@
-/** Holdfast lab. */
+/** The lab itself: its commands, and how one is built and ended. The packages below have its parts and stories. */
 @NullMarked
 package io.holdfast.lab;
 

@@ -2,6 +2,10 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.client.Operator;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.system.Waiting;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

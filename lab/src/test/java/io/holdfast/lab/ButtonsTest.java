@@ -3,6 +3,9 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.daily.ConsoleScript;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.system.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.api.Api;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.evidence.QemuWatch;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.system.Waiting;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -2,6 +2,11 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.failover.TrialResult;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.management.ManagerNode;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,9 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.api.Api;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,10 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Waiting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,8 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.failover.TrialResult;
+import io.holdfast.lab.failover.VmOutcome;
 import java.util.Optional;
 
 /** What the outcomes of faults have in common. */

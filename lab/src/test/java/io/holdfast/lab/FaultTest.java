@@ -3,6 +3,9 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.lab.failover.FaultStory;
+import io.holdfast.lab.failover.Trial;
+import io.holdfast.lab.machines.Network;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

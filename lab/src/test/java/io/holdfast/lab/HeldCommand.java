@@ -14,6 +14,7 @@ import com.sun.jdi.event.Event;
 import com.sun.jdi.event.EventSet;
 import com.sun.jdi.request.BreakpointRequest;
 import com.sun.jdi.request.EventRequest;
+import io.holdfast.lab.system.LabException;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;

@@ -2,6 +2,9 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.failover.TrialResult;
+import io.holdfast.lab.failover.VmOutcome;
+import io.holdfast.lab.machines.LabHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

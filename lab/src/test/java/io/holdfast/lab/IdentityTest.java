@@ -4,6 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.machines.BmcSimulator;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.ProcessTable;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

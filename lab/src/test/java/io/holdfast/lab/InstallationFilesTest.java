@@ -2,6 +2,9 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.installation.InstallationCommand;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

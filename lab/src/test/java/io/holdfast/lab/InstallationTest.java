@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.holdfast.lab.installation.Installation;
+import io.holdfast.lab.installation.InstallationCommand;
+import io.holdfast.lab.system.Parallel;
+import io.holdfast.lab.system.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

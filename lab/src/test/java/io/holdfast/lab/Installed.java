@@ -1,5 +1,14 @@
 package io.holdfast.lab;
 
+import io.holdfast.lab.machines.Fabric;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.management.ManagementMachine;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Parallel;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

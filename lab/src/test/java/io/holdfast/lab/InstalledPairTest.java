@@ -1,14 +1,22 @@
 package io.holdfast.lab;
 
-import static io.holdfast.lab.BareMachines.put;
 import static io.holdfast.lab.Typed.answer;
 import static io.holdfast.lab.Typed.get;
 import static io.holdfast.lab.Typed.on;
 import static io.holdfast.lab.Typed.read;
 import static io.holdfast.lab.Typed.say;
+import static io.holdfast.lab.management.BareMachines.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.lab.Typed.Said;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.management.ManagementMachine;
+import io.holdfast.lab.management.ManagementPair;
+import io.holdfast.lab.management.WriteClient;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

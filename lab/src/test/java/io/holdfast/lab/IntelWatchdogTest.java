@@ -3,6 +3,10 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.lab.machines.SmallVm;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Waiting;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

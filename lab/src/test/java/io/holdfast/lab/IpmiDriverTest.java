@@ -2,6 +2,9 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.machines.SmallVm;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Waiting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,9 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.installation.Installation;
+import io.holdfast.lab.installation.InstalledCeph;
+import io.holdfast.lab.installation.ManualPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,10 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.lab.failover.TrialResult;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.system.Waiting;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

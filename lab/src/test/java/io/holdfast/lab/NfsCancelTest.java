@@ -2,6 +2,11 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.machines.HostSystem;
+import io.holdfast.lab.machines.NfsServer;
+import io.holdfast.lab.machines.SmallVm;
+import io.holdfast.lab.pauses.NfsCluster;
+import io.holdfast.lab.system.Programs;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,6 +2,10 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.machines.NfsServer;
+import io.holdfast.lab.machines.SmallVm;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.management.ManagementMachine;
+import io.holdfast.lab.management.ManagementPair;
+import io.holdfast.lab.management.ManagementTrial;
+import io.holdfast.lab.system.Clock;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Waiting;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,15 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.lab.ManagementMachine.Program;
+import io.holdfast.lab.failover.Trial;
+import io.holdfast.lab.failover.TrialResult;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.management.EpochCheck;
+import io.holdfast.lab.management.ManagementMachine;
+import io.holdfast.lab.management.ManagementMachine.Program;
+import io.holdfast.lab.management.ManagementPair;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;

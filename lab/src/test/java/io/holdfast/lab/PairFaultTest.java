@@ -2,6 +2,8 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.management.ManagementResult;
+import io.holdfast.lab.management.ManagementTrouble;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;

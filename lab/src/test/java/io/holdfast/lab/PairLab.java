@@ -2,6 +2,14 @@ package io.holdfast.lab;
 
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.management.ManagementPair;
+import io.holdfast.lab.management.ManagementResult;
+import io.holdfast.lab.management.ManagementTrial;
+import io.holdfast.lab.management.ManagementTrouble;
+import io.holdfast.lab.management.StreamClient;
+import io.holdfast.lab.management.VipWatch;
+import io.holdfast.lab.management.WriteClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,11 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.pauses.Outage;
+import io.holdfast.lab.pauses.PauseTrial;
+import io.holdfast.lab.pauses.PausedLab;
+import io.holdfast.lab.system.ProcessTable;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,12 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.failover.TrialResult;
+import io.holdfast.lab.failover.VmOutcome;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.ProcessTable;
+import io.holdfast.lab.system.Waiting;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

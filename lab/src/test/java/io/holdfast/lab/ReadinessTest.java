@@ -3,6 +3,8 @@ package io.holdfast.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.system.Waiting;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,12 @@ package io.holdfast.lab;
 
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.failover.Trial;
+import io.holdfast.lab.failover.TrialResult;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.LabPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,10 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.system.HttpLine;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,6 +2,11 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.machines.BmcSimulator;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,10 @@
 package io.holdfast.lab;
 
+import io.holdfast.lab.sites.BuiltSite;
+import io.holdfast.lab.sites.NumberedGuest;
+import io.holdfast.lab.sites.SiteGuest;
+import io.holdfast.lab.sites.SiteLinks;
+import io.holdfast.lab.sites.TwoSites;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,12 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.lab.daily.ConsoleScript;
+import io.holdfast.lab.sites.LabSite;
+import io.holdfast.lab.sites.TwoSites;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Pipe;
+import io.holdfast.lab.system.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,11 @@ package io.holdfast.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.lab.SitesFigures.Harm;
+import io.holdfast.lab.sites.BuiltSite;
+import io.holdfast.lab.sites.NumberedGuest;
+import io.holdfast.lab.sites.SiteGuest;
+import io.holdfast.lab.sites.SitesFigures.Harm;
+import io.holdfast.lab.sites.TwoSites;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.api.Api;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.machines.LabHost;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -52,10 +52,11 @@ class EveryCommandTest {
 
     /** Commands that change a server or need a pair. */
     private static final Map<String, Story> TYPED_IN_THE_LAB = Map.ofEntries(
-            Map.entry("selftest", new Story("lab run selftest", LAB + "SelftestStory.java", "selftest --json")),
+            Map.entry(
+                    "selftest", new Story("lab run selftest", LAB + "everyday/SelftestStory.java", "selftest --json")),
             Map.entry("setup", new Story(DEBIAN_12, "docs/guides/installing.md", "install.sh setup --yes")),
             Map.entry("join", new Story(DEBIAN_12, "docs/guides/installing.md", "install.sh join 10.")),
-            Map.entry("upgrade", new Story(DEBIAN_12, LAB + "Installation.java", "holdfast upgrade /")),
+            Map.entry("upgrade", new Story(DEBIAN_12, LAB + "installation/Installation.java", "holdfast upgrade /")),
             Map.entry(
                     "backup schedule",
                     new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup schedule /")),
@@ -66,27 +67,30 @@ class EveryCommandTest {
                     "backup restore",
                     new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup restore /")),
             Map.entry("datastore create", new Story(CEPH, "docs/guides/ceph.md", "\nholdfast datastore create ceph")),
-            Map.entry("datastore expand", new Story(CEPH, LAB + "InstalledCeph.java", "change(\"expand ")),
+            Map.entry("datastore expand", new Story(CEPH, LAB + "installation/InstalledCeph.java", "change(\"expand ")),
             Map.entry(
                     "datastore replace",
-                    new Story("lab run ceph-life", LAB + "CephLifeStory.java", "datastore replace")),
+                    new Story("lab run ceph-life", LAB + "setups/CephLifeStory.java", "datastore replace")),
             Map.entry(
-                    "cluster sync-time", new Story("lab run offline", LAB + "OfflineStory.java", "cluster sync-time")),
-            Map.entry("datastore shrink", new Story(CEPH, LAB + "InstalledCeph.java", "change(\"shrink ")),
+                    "cluster sync-time",
+                    new Story("lab run offline", LAB + "setups/OfflineStory.java", "cluster sync-time")),
+            Map.entry("datastore shrink", new Story(CEPH, LAB + "installation/InstalledCeph.java", "change(\"shrink ")),
             Map.entry("ha enable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"enable\"")),
             Map.entry("ha disable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"disable\"")),
             Map.entry(
                     "ha upgrade",
                     new Story("InstalledPairTest", LAB_TESTS + "InstalledPairTest.java", "\"ha\", \"upgrade\"")),
-            Map.entry("ha switch-over", new Story(DEBIAN_13, LAB + "Installation.java", "holdfast ha switch-over")),
-            Map.entry("ha add-node", new Story(NODES, LAB + "NodesStory.java", "\"ha add-node ")),
-            Map.entry("ha remove-node", new Story(NODES, LAB + "NodesStory.java", "\"ha remove-node ")),
-            Map.entry("arbiter enable", new Story(NODES, LAB + "NodesStory.java", "\"arbiter enable ")),
-            Map.entry("arbiter disable", new Story(NODES, LAB + "NodesStory.java", "\"arbiter disable")),
+            Map.entry(
+                    "ha switch-over",
+                    new Story(DEBIAN_13, LAB + "installation/Installation.java", "holdfast ha switch-over")),
+            Map.entry("ha add-node", new Story(NODES, LAB + "management/NodesStory.java", "\"ha add-node ")),
+            Map.entry("ha remove-node", new Story(NODES, LAB + "management/NodesStory.java", "\"ha remove-node ")),
+            Map.entry("arbiter enable", new Story(NODES, LAB + "management/NodesStory.java", "\"arbiter enable ")),
+            Map.entry("arbiter disable", new Story(NODES, LAB + "management/NodesStory.java", "\"arbiter disable")),
             Map.entry(
                     "arbiter status",
                     new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"arbiter\", \"status\"")),
-            Map.entry("spare add", new Story(NODES, LAB + "NodesStory.java", "\"spare add ")));
+            Map.entry("spare add", new Story(NODES, LAB + "management/NodesStory.java", "\"spare add ")));
 
     @SuppressWarnings("NullAway.Init")
     private static BuiltCommandLine commandLine;
@@ -181,7 +185,11 @@ class EveryCommandTest {
                         () -> assertThat(people.faults).isEmpty(),
                         () -> assertThat(people.haveChanged)
                                 .containsExactly(
-                                        Person.CLUSTER_FENCER, Person.TAG_OPERATOR, Person.FOLDER_OPERATOR, Person.CLUSTER_OPERATOR, Person.CLUSTER_ADMINISTRATOR));
+                                        Person.CLUSTER_FENCER,
+                                        Person.TAG_OPERATOR,
+                                        Person.FOLDER_OPERATOR,
+                                        Person.CLUSTER_OPERATOR,
+                                        Person.CLUSTER_ADMINISTRATOR));
             }
         });
     }

@@ -2,9 +2,9 @@ package io.holdfast.lab.walk;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.holdfast.lab.LabException;
-import io.holdfast.lab.ManagerClient;
-import io.holdfast.lab.Waiting;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Waiting;
 import io.holdfast.lab.walk.Model.Disk;
 import io.holdfast.lab.walk.Model.Vm;
 import java.util.ArrayList;

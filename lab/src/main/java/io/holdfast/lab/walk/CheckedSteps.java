@@ -1,7 +1,7 @@
 package io.holdfast.lab.walk;
 
 import io.holdfast.cli.walk.Guest;
-import io.holdfast.lab.LabException;
+import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.walk.Model.Disk;
 import io.holdfast.lab.walk.Model.Vm;
 import java.util.List;

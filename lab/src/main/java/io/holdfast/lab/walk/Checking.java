@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.cli.walk.Guest;
 import io.holdfast.cli.walk.Sight;
 import io.holdfast.cli.walk.WalkFailure;
-import io.holdfast.lab.Waiting;
+import io.holdfast.lab.system.Waiting;
 import io.holdfast.lab.walk.Model.Vm;
 import java.util.ArrayList;
 import java.util.HashMap;

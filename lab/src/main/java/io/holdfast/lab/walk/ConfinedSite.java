@@ -1,7 +1,7 @@
 package io.holdfast.lab.walk;
 
-import io.holdfast.lab.LabException;
-import io.holdfast.lab.ManagerClient;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.system.LabException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

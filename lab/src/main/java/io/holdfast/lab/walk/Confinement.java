@@ -1,6 +1,6 @@
 package io.holdfast.lab.walk;
 
-import io.holdfast.lab.LabException;
+import io.holdfast.lab.system.LabException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

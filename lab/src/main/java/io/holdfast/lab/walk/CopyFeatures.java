@@ -4,8 +4,8 @@ import static io.holdfast.lab.walk.CheckedSteps.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.holdfast.lab.LabException;
-import io.holdfast.lab.Shell;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Shell;
 import io.holdfast.lab.walk.Model.Disk;
 import io.holdfast.lab.walk.Model.Vm;
 import java.io.IOException;

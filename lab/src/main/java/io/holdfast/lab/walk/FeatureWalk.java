@@ -2,7 +2,7 @@ package io.holdfast.lab.walk;
 
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.walk.WalkFailure;
-import io.holdfast.lab.LabException;
+import io.holdfast.lab.system.LabException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

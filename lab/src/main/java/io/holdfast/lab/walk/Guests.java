@@ -2,7 +2,7 @@ package io.holdfast.lab.walk;
 
 import io.holdfast.cli.client.ServerCheck;
 import io.holdfast.cli.walk.Guest;
-import io.holdfast.lab.ManagerClient;
+import io.holdfast.lab.client.ManagerClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;

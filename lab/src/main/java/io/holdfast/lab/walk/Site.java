@@ -1,6 +1,6 @@
 package io.holdfast.lab.walk;
 
-import io.holdfast.lab.ManagerClient;
+import io.holdfast.lab.client.ManagerClient;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

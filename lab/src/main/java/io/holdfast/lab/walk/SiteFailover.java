@@ -2,7 +2,7 @@ package io.holdfast.lab.walk;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.cli.walk.Guest;
-import io.holdfast.lab.ManagerClient;
+import io.holdfast.lab.client.ManagerClient;
 import io.holdfast.lab.walk.Model.Vm;
 import java.time.Instant;
 import java.util.List;

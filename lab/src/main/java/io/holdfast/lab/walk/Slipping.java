@@ -1,8 +1,8 @@
 package io.holdfast.lab.walk;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.holdfast.lab.LabException;
-import io.holdfast.lab.ManagerClient;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.walk.Model.Vm;
 import java.util.List;
 import java.util.Map;

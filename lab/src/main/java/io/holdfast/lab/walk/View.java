@@ -1,9 +1,9 @@
 package io.holdfast.lab.walk;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.holdfast.lab.LabException;
-import io.holdfast.lab.ManagerClient;
-import io.holdfast.lab.Waiting;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Waiting;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -1,0 +1,363 @@
+package io.holdfast.lab.setups;
+
+import io.holdfast.cli.output.Progress;
+import io.holdfast.cli.output.Terminal;
+import io.holdfast.lab.Cluster;
+import io.holdfast.lab.ControlServer;
+import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.client.RootKey;
+import io.holdfast.lab.installation.DebianServer;
+import io.holdfast.lab.installation.Installation;
+import io.holdfast.lab.installation.InstallationCommand;
+import io.holdfast.lab.installation.InstalledCeph;
+import io.holdfast.lab.installation.InstalledSan;
+import io.holdfast.lab.installation.ManualPage;
+import io.holdfast.lab.installation.Typist;
+import io.holdfast.lab.machines.Fabric;
+import io.holdfast.lab.machines.LoopDisks;
+import io.holdfast.lab.machines.NfsServer;
+import io.holdfast.lab.machines.StorageServer;
+import io.holdfast.lab.management.ManagerNode;
+import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Parallel;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A {@link Setup} on three clean Debian 13 servers with Redfish BMCs. It is built by typing the manual's commands. The
+ * first two servers are the management pair, and the third has the arbiter.
+ */
+public final class ReferenceCluster {
+    /** As on the page about the pair. */
+    static final String VIRTUAL_IP = "10.77.1.10";
+
+    public static final long LIMIT_MILLIS = 300_000;
+
+    /**
+     * What Debian's installer and the guides add to Holdfast's dependencies, and the kernel of {@link DebianServer}.
+     */
+    private static final List<String> PACKAGES = Stream.concat(
+                    InstalledCeph.PACKAGES.stream(),
+                    Stream.of(
+                            "apparmor",
+                            "lvm2",
+                            "multipath-tools",
+                            "open-iscsi",
+                            "nfs-common",
+                            "user-mode-linux",
+                            "kmod",
+                            "restic",
+                            "fuse3"))
+            .toList();
+
+    private final Setup setup;
+    private final Variant variant;
+    private final LabPaths paths = LabPaths.INSIDE;
+    private final Programs programs = Programs.here();
+    private final Fabric fabric = new Fabric();
+    private final List<DebianServer> servers;
+    private final LoopDisks disks = new LoopDisks();
+    private final Typist typist = new Typist();
+    private Optional<NfsServer> nfs = Optional.empty();
+    private ManagerClient client = new ManagerClient(VIRTUAL_IP, true);
+
+    /** What a story changes about the servers. */
+    interface Variant {
+        /** They begin without Holdfast's dependencies. */
+        default boolean minimal() {
+            return false;
+        }
+
+        default void addDisks(LoopDisks disks, DebianServer server) {
+            disks.add(server, "sdb");
+        }
+
+        /** Before Holdfast is installed. */
+        default void prepare(DebianServer server) {}
+    }
+
+    ReferenceCluster(Setup setup) {
+        this(setup, new Variant() {});
+    }
+
+    ReferenceCluster(Setup setup, Variant variant) {
+        this.variant = variant;
+        this.setup = setup;
+        servers = IntStream.rangeClosed(1, 3).mapToObj(this::newServer).toList();
+    }
+
+    /** Makes the packages and the clean system. The lab itself has no network for that. */
+    public static void prepare(Setup setup) {
+        Programs programs = Programs.here();
+        try (Progress progress = new Progress(Terminal.standard())) {
+            Cluster.step(progress, "Holdfast's packages, and Debian 13", _ -> {
+                Parallel.run(List.of(
+                        () -> InstallationCommand.makePackages(programs),
+                        () -> InstallationCommand.makeDebian(programs, "trixie", base(programs), PACKAGES)));
+                if (setup == Setup.NFS) {
+                    NfsServer.fetchPackages(programs);
+                    Shell.patiently(List.of(
+                            "bash",
+                            programs.home() + "/lab/src/main/resources/io/holdfast/lab/host/tcp-diag.sh",
+                            base(programs).toString()));
+                }
+                return "made";
+            });
+        }
+    }
+
+    public static Path base(Programs programs) {
+        return programs.home().resolve(".tools/lab/debian/trixie-setups");
+    }
+
+    private DebianServer newServer(int number) {
+        Path base = base(programs);
+        return new DebianServer(
+                number, (variant.minimal() ? "" : base.resolve("ready") + ":") + base.resolve("clean"), paths, fabric);
+    }
+
+    /** Returns when the cluster has its datastore, and no VM. The VM of the NFS server ends with the calling thread. */
+    void build(Terminal terminal) {
+        terminal.line("The set-up " + setup.word() + " differs from real servers in this:");
+        setup.differences().forEach(line -> terminal.line("  " + line));
+        try (Progress progress = new Progress(terminal)) {
+            Cluster.step(progress, "three servers with Debian 13", _ -> boot());
+            blocks(Path.of(Installation.PAGE)).stream()
+                    .filter(block -> block.text().contains("install.sh"))
+                    .forEach(block -> install(progress, block));
+            Cluster.step(progress, "BMCs", _ -> bmcKinds());
+            blocks(Installation.PAIR_PAGE).forEach(block -> type(progress, block));
+            takeRootKey();
+            awaitPair();
+            if (setup.needsOwnKernel()) {
+                Cluster.step(progress, "a kernel for each hypervisor", _ -> addKernels());
+            }
+            switch (setup) {
+                case NFS -> addNfs(progress);
+                case CEPH -> blocks(InstalledCeph.PAGE).forEach(block -> type(progress, block));
+                case SAN -> addSan(progress);
+            }
+            Cluster.step(progress, "pair, hosts and storage", _ -> {
+                awaitWell();
+                return "all are well";
+            });
+        }
+    }
+
+    private String boot() {
+        DebianServer.equipLab(programs.home().resolve("target/packages"));
+        fabric.build();
+        new ControlServer(paths, new SetupControl(this)::obey).start(ReferenceCluster::connect);
+        if (setup == Setup.NFS) {
+            nfs = Optional.of(new NfsServer(programs, fabric, "64G"));
+        } else if (setup == Setup.CEPH) {
+            servers.forEach(server -> variant.addDisks(disks, server));
+        }
+        Parallel.run(servers.stream()
+                .<Runnable>map(server -> () -> {
+                    server.showConsoles();
+                    server.bmc().startBoth();
+                    server.powerOn();
+                    server.awaitBoot();
+                    variant.prepare(server);
+                })
+                .toList());
+        return "systemd runs on each";
+    }
+
+    private static SocketChannel connect() throws IOException {
+        return SocketChannel.open(new InetSocketAddress(VIRTUAL_IP, ManagerNode.REST_PORT));
+    }
+
+    private void install(Progress progress, ManualPage.Block block) {
+        if (hypervisors().contains(server(block.machines().getFirst()))) {
+            type(progress, block);
+            return;
+        }
+        first().type("holdfast cluster add arbiter");
+        String apart = block.text().strip() + " --cluster arbiter";
+        type(progress, new ManualPage.Block(block.replaced(), block.machines(), block.until(), apart));
+    }
+
+    private String bmcKinds() {
+        String hosts = first().type("holdfast host list --json");
+        LabException.require(
+                hosts.split("\"kind\":\"redfish\"", -1).length == servers.size() + 1,
+                "setup has not chosen Redfish for each BMC: " + hosts);
+        return "setup has chosen Redfish";
+    }
+
+    private void takeRootKey() {
+        String key = first().type("cat /var/lib/holdfast-manager/root.key").strip();
+        client = client.withKey(key);
+        RootKey.publish(paths.root(), key);
+    }
+
+    private String addKernels() {
+        client.patch("/clusters/" + Cluster.CLUSTER, Map.of("startTimeoutMillis", Setup.SLOW_START_MILLIS));
+        if (setup == Setup.NFS) {
+            hypervisors().forEach(server -> server.bring(base(programs).resolve("tcp_diag.ko")));
+        }
+        Parallel.run(hypervisors().stream()
+                .<Runnable>map(server -> server::addUserModeKernel)
+                .toList());
+        await(
+                () -> client.hosts().stream()
+                        .allMatch(host -> host.agent().state().equals("connected")
+                                && host.agent().libvirtConnected()),
+                "the agents do not connect");
+        return "Linux "
+                + first().typeOnHypervisor("aa-enabled --quiet; uname -r").strip() + ", with AppArmor";
+    }
+
+    private void addNfs(Progress progress) {
+        Cluster.step(progress, "NFS server", _ -> nfs.orElseThrow().start());
+        type(
+                progress,
+                ManualPage.variant(programs.home().resolve(Installation.PAGE), "nfs")
+                        .getFirst());
+    }
+
+    private void addSan(Progress progress) {
+        Cluster.step(progress, "array", _ -> {
+            StorageServer array = new StorageServer(paths, fabric, 0);
+            array.start();
+            InstalledSan.serve(array, paths.san().resolve("array.img"));
+            return "one LUN behind two portals";
+        });
+        ManualPage.read(
+                        programs.home().resolve(InstalledSan.PAGE),
+                        page -> InstalledSan.named(page).replace("```sh server2 server3", "```sh server1 server2"))
+                .forEach(block -> type(progress, block));
+        first().type("holdfast vm delete db1");
+    }
+
+    private List<ManualPage.Block> blocks(Path page) {
+        return ManualPage.read(programs.home().resolve(page));
+    }
+
+    private void type(Progress progress, ManualPage.Block block) {
+        // The command line is much faster outside of User-Mode Linux. All other commands are about the hypervisor.
+        boolean commandLine = block.text().startsWith("holdfast ");
+        Cluster.step(
+                progress,
+                block.title(),
+                _ -> typist.type(block, name -> commandLine ? server(name)::type : server(name)::typeOnHypervisor));
+    }
+
+    /** Waits until the cluster would survive the loss of any server. */
+    void awaitWell() {
+        await(
+                () -> hypervisors().stream().allMatch(server -> Cluster.well(client.host(server.name()))),
+                "not every host is well and holds its lease");
+        await(this::storageWell, "the storage has not all its replicas or paths");
+        awaitPair();
+        servers.forEach(server -> client.post("/hosts/" + server.name() + "/actions/lift-hold", Map.of()));
+    }
+
+    private void awaitPair() {
+        await(
+                () -> client.get("/management").findValuesAsText("members").equals(List.of("3", "3")),
+                "the pair has not three votes");
+        client.awaitStandby();
+    }
+
+    private boolean storageWell() {
+        return switch (setup) {
+            case NFS -> true;
+            case CEPH ->
+                first().type("timeout 20 ceph mon stat").contains("quorum 0,1,2 ")
+                        && InstalledCeph.hasAllReplicas(first())
+                        && !first().type("timeout 20 ceph osd blocklist ls").contains(":0/0 ");
+            case SAN -> {
+                String shown = client.get("/datastores/" + setup.datastore()).toString();
+                yield shown.split("\"up\":true", -1).length == 2 * hypervisors().size() + 1
+                        && shown.split("\"canBeLockedOut\":true", -1).length
+                                == hypervisors().size() + 1;
+            }
+        };
+    }
+
+    /** Either node may lead after a fault. Ceph's first monitor takes the lead back by itself. */
+    void makeFirstLead() {
+        awaitPair();
+        if (!leader().equals(first().name())) {
+            first().type("holdfast ha switch-over");
+            await(() -> leader().equals(first().name()), "the first node does not lead");
+            awaitPair();
+        }
+    }
+
+    String leader() {
+        return client.get("/management").path("leader").asText();
+    }
+
+    /** A question that fails counts as "not yet", because no manager may be leading. */
+    void await(BooleanSupplier holds, String late) {
+        Waiting.until(
+                () -> {
+                    try {
+                        return holds.getAsBoolean();
+                    } catch (LabException notYet) {
+                        return false;
+                    }
+                },
+                1_000,
+                LIMIT_MILLIS,
+                () -> late + ":\n" + servers.get(1).answer("""
+                        set +e
+                        holdfast ha status; holdfast host list; holdfast vm list; holdfast alarm list; true
+                        """));
+    }
+
+    /** Its disks are gone when the lab ends. */
+    void keepLogs() {
+        servers.forEach(DebianServer::keepJournal);
+    }
+
+    /** Also by the name that its BMC and the lab's faults use, such as {@code host1}. */
+    DebianServer server(String name) {
+        return servers.stream()
+                .filter(server -> server.name().equals(name.replace("host", "server")))
+                .findFirst()
+                .orElseThrow(() -> new LabException("there is no '" + name + "'; choose server1, server2 or server3"));
+    }
+
+    Setup setup() {
+        return setup;
+    }
+
+    List<DebianServer> servers() {
+        return servers;
+    }
+
+    /** The servers that have the datastore, and run guests. */
+    List<DebianServer> hypervisors() {
+        return setup.needsOwnKernel() ? servers.subList(0, 2) : servers;
+    }
+
+    DebianServer first() {
+        return servers.getFirst();
+    }
+
+    Fabric fabric() {
+        return fabric;
+    }
+
+    /** Asks the virtual IP. */
+    ManagerClient client() {
+        return client;
+    }
+}
