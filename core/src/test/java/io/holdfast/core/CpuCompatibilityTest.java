@@ -58,7 +58,8 @@ class CpuCompatibilityTest {
     }
 
     private static HostCpu debian13(String vendor, String models, String features) {
-        return new HostCpu(vendor, List.of(models.split(" ")), List.of(features.split(" ")), 10_000_013, 11_003_000, "");
+        return new HostCpu(
+                vendor, List.of(models.split(" ")), List.of(features.split(" ")), 10_000_013, 11_003_000, "");
     }
 
     private void hosts(HostCpu... cpus) {

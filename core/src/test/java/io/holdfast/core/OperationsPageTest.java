@@ -65,6 +65,8 @@ class OperationsPageTest {
     }
 
     private static String lead(Proviso only, boolean holds, boolean chinese) {
-        return chinese ? (holds ? "" : "未") + only.chinese() + "：" : (holds ? "If " : "Unless ") + only.english() + ": ";
+        return chinese
+                ? (holds ? "" : "未") + only.chinese() + "："
+                : (holds ? "If " : "Unless ") + only.english() + ": ";
     }
 }

@@ -1,11 +1,11 @@
 package io.holdfast.core;
 
-import io.holdfast.core.text.Message;
-import io.holdfast.core.ceph.PoolRules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.ceph.PoolDisk;
 import io.holdfast.core.ceph.PoolDisks;
+import io.holdfast.core.ceph.PoolRules;
+import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

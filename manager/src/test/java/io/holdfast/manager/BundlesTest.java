@@ -32,11 +32,16 @@ class BundlesTest {
         for (Path file : sources()) {
             if (BUNDLED_ENUM.matcher(Files.readString(file)).find()) {
                 enums++;
-                String name = file.toString().replaceAll(".*/java/|\\.java$", "").replace('/', '.');
+                String name =
+                        file.toString().replaceAll(".*/java/|\\.java$", "").replace('/', '.');
                 for (Object constant : Class.forName(name).getEnumConstants()) {
                     Bundled text = (Bundled) constant;
-                    assertThat(List.of(text.english(), text.chinese())).as("%s.%s", name, text).noneMatch(String::isBlank);
-                    assertThat(arguments(text.chinese())).as("%s.%s", name, text).isSubsetOf(arguments(text.english()));
+                    assertThat(List.of(text.english(), text.chinese()))
+                            .as("%s.%s", name, text)
+                            .noneMatch(String::isBlank);
+                    assertThat(arguments(text.chinese()))
+                            .as("%s.%s", name, text)
+                            .isSubsetOf(arguments(text.english()));
                 }
             }
         }

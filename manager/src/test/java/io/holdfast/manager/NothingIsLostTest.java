@@ -1,7 +1,5 @@
 package io.holdfast.manager;
 
-import java.nio.file.Files;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,10 +14,12 @@ import io.holdfast.protocol.agent.ChangeSwitch;
 import io.holdfast.protocol.agent.FilterRule;
 import io.holdfast.protocol.agent.PortGroupConfig;
 import io.holdfast.protocol.agent.StartVm;
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;

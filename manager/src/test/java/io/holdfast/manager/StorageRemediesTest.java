@@ -1,6 +1,5 @@
 package io.holdfast.manager;
 
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.protocol.agent.CephStatus;
@@ -18,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the advice of storage alarms with played hosts. {@code lab run remedies} does so on real storage. */
 class StorageRemediesTest extends BackupRoutesRig {
@@ -116,7 +116,10 @@ class StorageRemediesTest extends BackupRoutesRig {
     @Test
     void aCephThatAnswersAndIsHealthyAgainEndsItsAlarms() {
         addPool("vms");
-        agents.ceph = HEALTHY.toBuilder().setHealth("HEALTH_WARN").addReasons("1 osds down").build();
+        agents.ceph = HEALTHY.toBuilder()
+                .setHealth("HEALTH_WARN")
+                .addReasons("1 osds down")
+                .build();
         raised("ceph-health");
         agents.ceph = HEALTHY;
         ended("ceph-health");

@@ -51,12 +51,13 @@ class StoredFactsTest extends BackupRoutesRig {
         send(201, "POST", "/silences", "{'vm': 'web', 'minutes': 1}");
         send(202, "POST", "/vms/web/actions/stop", "{'force': true}");
         until(() -> cluster.vm("web").path("state").asText().equals("stopped"));
-        assertThat(placesOf(id)).contains("vms", "snapshots", "snapshot_plans", "backup-status", "threshold", "silence");
+        assertThat(placesOf(id))
+                .contains("vms", "snapshots", "snapshot_plans", "backup-status", "threshold", "silence");
 
         send(204, "DELETE", "/vms/web?disks=true", "");
         agents.advance(Duration.ofMinutes(3));
 
-        assertThat(placesOf(id)).isSubsetOf("audit_entries", "journal", "timeline", "operations", "proofs", "tasks");
+        assertThat(placesOf(id)).isSubsetOf("audit_entries", "journal", "timeline", "operations", "proofs", "task");
     }
 
     /** The tables that have this text, and of {@code access_records} the kinds. */

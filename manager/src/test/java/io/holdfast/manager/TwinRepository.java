@@ -124,7 +124,8 @@ final class TwinRepository {
                         .setDigest("d")
                         .setEncrypted(work.getTake().getDisksList().stream()
                                 .anyMatch(disk -> !KeyIds.of(disk.getVolume()).isEmpty()))
-                        .setFreezeFailed(unfrozen).setNearLimit(nearLimit)
+                        .setFreezeFailed(unfrozen)
+                        .setNearLimit(nearLimit)
                         .setSignature(asked.getSignature())
                         .build();
                 underWay.put(backup.getBackupId(), work.getTake());

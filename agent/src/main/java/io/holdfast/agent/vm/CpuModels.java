@@ -127,7 +127,10 @@ final class CpuModels {
                 CpuAbilities.newBuilder().setQemuVersion(versions.qemu()).setLibvirtVersion(versions.libvirt());
         if (Architecture.host() == Architecture.AARCH64) {
             ArmCpu own = ArmCpu.ofHost();
-            return result.setVendor(own.name()).addAllFeatures(own.features()).setKernelSeries(own.kernelSeries()).build();
+            return result.setVendor(own.name())
+                    .addAllFeatures(own.features())
+                    .setKernelSeries(own.kernelSeries())
+                    .build();
         }
         Document all = parse(libvirt.capabilities(environment.emulator(), type));
         having(all.getDocumentElement(), "model", "usable", "yes").stream()

@@ -20,7 +20,8 @@ public record BackupStatus(
         Attempt backup,
         Attempt test,
         long firstMillis,
-        boolean unfrozen, boolean nearLimit) {
+        boolean unfrozen,
+        boolean nearLimit) {
     /** One try. An empty failure means that it has not failed. */
     public record Attempt(long atMillis, String failure) {
         /** Whether it has failed. */
@@ -37,17 +38,27 @@ public record BackupStatus(
     /** After a backup. */
     public BackupStatus taken(String id, long millis, boolean freezeFailed) {
         long first = backupId.isEmpty() ? millis : Math.min(firstMillis, millis);
-        return new BackupStatus(location, sinceMillis, id, millis, new Attempt(millis, ""), test, first, freezeFailed, nearLimit);
+        return new BackupStatus(
+                location, sinceMillis, id, millis, new Attempt(millis, ""), test, first, freezeFailed, nearLimit);
     }
 
     public BackupStatus withNearLimit(boolean near) {
-        return new BackupStatus(location, sinceMillis, backupId, takenMillis, backup, test, firstMillis, unfrozen, near);
+        return new BackupStatus(
+                location, sinceMillis, backupId, takenMillis, backup, test, firstMillis, unfrozen, near);
     }
 
     /** After a backup has failed. */
     public BackupStatus failed(long millis, String why) {
         return new BackupStatus(
-                location, sinceMillis, backupId, takenMillis, new Attempt(millis, why), test, firstMillis, unfrozen, nearLimit);
+                location,
+                sinceMillis,
+                backupId,
+                takenMillis,
+                new Attempt(millis, why),
+                test,
+                firstMillis,
+                unfrozen,
+                nearLimit);
     }
 
     /** After a restore test; an empty failure means that it has passed. */
@@ -60,6 +71,7 @@ public record BackupStatus(
                 backup,
                 new Attempt(millis, failure),
                 firstMillis,
-                unfrozen, nearLimit);
+                unfrozen,
+                nearLimit);
     }
 }

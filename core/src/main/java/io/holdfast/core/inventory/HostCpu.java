@@ -12,7 +12,13 @@ import java.util.List;
  * @param qemuVersion as libvirt counts: 7.2.1 is 7002001; 0: not told
  * @param kernelSeries such as 6.12; empty: not told, as on x86_64
  */
-public record HostCpu(String vendor, List<String> models, List<String> features, int qemuVersion, int libvirtVersion, String kernelSeries) {
+public record HostCpu(
+        String vendor,
+        List<String> models,
+        List<String> features,
+        int qemuVersion,
+        int libvirtVersion,
+        String kernelSeries) {
     private static final int MAJOR = 1_000_000;
     private static final int MINOR = 1000;
 

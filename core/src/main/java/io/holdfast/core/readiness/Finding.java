@@ -171,8 +171,6 @@ public enum Finding implements Bundled {
     VM_NO_ROOM,
     VM_UNKNOWN;
 
-
-
     /** The English sentence with its arguments. */
     public String english(List<String> arguments) {
         return Sentence.fill(english(), arguments, false);

@@ -328,8 +328,4 @@ public enum Phrase implements Wording {
     DID_RESUME_HA,
     DID_FREEZE_HA,
     DID_IGNORE_HA;
-
-
-
-
 }

@@ -127,7 +127,8 @@ public final class SessionRoutes {
         } catch (SignIn.NoRoleException nothing) {
             String name = String.valueOf(nothing.getMessage());
             throw nothing.groupsLeftOut()
-                    ? ProblemException.said(403, null, SignInText.GROUPS_LEFT_OUT.of(name).withCode("no-role"))
+                    ? ProblemException.said(
+                            403, null, SignInText.GROUPS_LEFT_OUT.of(name).withCode("no-role"))
                     : ProblemException.of(AccessProblem.NO_ROLE, name);
         } catch (OpenIdSignIn.ClientRefusedException client) {
             LOG.warn("The OpenID provider refuses Holdfast's client: {}", client.getMessage());

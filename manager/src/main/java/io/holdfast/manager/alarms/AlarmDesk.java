@@ -159,7 +159,8 @@ public final class AlarmDesk {
                 .filter(alarm -> alarm.key().equals(keyOrCode) || alarm.code().equals(keyOrCode))
                 .toList();
         if (found.isEmpty()) {
-            throw ProblemException.said(404, null, AlarmText.NO_SUCH_ALARM.of(keyOrCode).withCode("not-found"));
+            throw ProblemException.said(
+                    404, null, AlarmText.NO_SUCH_ALARM.of(keyOrCode).withCode("not-found"));
         }
         if (found.size() > 1) {
             throw AlarmText.AMBIGUOUS.refusal(found.size(), keyOrCode);

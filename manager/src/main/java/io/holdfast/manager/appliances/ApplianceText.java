@@ -1,7 +1,7 @@
 package io.holdfast.manager.appliances;
 
-import io.holdfast.core.text.Bundled;
 import io.holdfast.api.Api;
+import io.holdfast.core.text.Bundled;
 import io.holdfast.core.text.Sentence;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
@@ -58,8 +58,6 @@ enum ApplianceText implements Bundled {
 
     private static final int UNPROCESSABLE = 422;
 
-
-
     /** A stranger's file must not steer the terminal that shows its words. */
     static String printable(String text) {
         return text.replaceAll("\\p{Cc}+", " ").strip();
@@ -71,7 +69,8 @@ enum ApplianceText implements Bundled {
                 .toList();
         return new Api.Text()
                 .code("appliance-" + Texts.code(this))
-                .text(Texts.translations(Sentence.fill(english(), words, false), Sentence.fill(chinese(), words, true)));
+                .text(Texts.translations(
+                        Sentence.fill(english(), words, false), Sentence.fill(chinese(), words, true)));
     }
 
     ProblemException refusal(Object... arguments) {

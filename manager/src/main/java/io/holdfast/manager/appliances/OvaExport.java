@@ -12,7 +12,6 @@ import io.holdfast.manager.http.Page;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.link.AgentCommands;
-import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.vms.NewVm;
 import io.holdfast.manager.volumes.HostStream;
 import io.holdfast.protocol.agent.Command;

@@ -1,8 +1,8 @@
 package io.holdfast.manager.audit;
 
-import io.holdfast.manager.problem.Words;
 import io.holdfast.api.Api;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

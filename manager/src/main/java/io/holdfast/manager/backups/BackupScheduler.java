@@ -355,7 +355,8 @@ public final class BackupScheduler {
                             records.change(
                                     each.key(),
                                     each.repository(),
-                                    status -> status.taken(job.id, made.getTakenWallMillis(), made.getFreezeFailed()).withNearLimit(made.getNearLimit()));
+                                    status -> status.taken(job.id, made.getTakenWallMillis(), made.getFreezeFailed())
+                                            .withNearLimit(made.getNearLimit()));
                         },
                         why -> records.change(each.key(), each.repository(), status -> status.failed(now(), why)));
     }

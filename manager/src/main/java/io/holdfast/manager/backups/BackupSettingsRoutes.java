@@ -15,7 +15,6 @@ import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Texts;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.References;
@@ -150,7 +149,8 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                 .toList();
         return bare.isEmpty()
                 ? null
-                : List.of(SettingsText.VMS_LEFT_LAST_BACKUP_POLICY.of(String.valueOf(bare.size()), bare.getFirst().name())
+                : List.of(SettingsText.VMS_LEFT_LAST_BACKUP_POLICY
+                        .of(String.valueOf(bare.size()), bare.getFirst().name())
                         .text());
     }
 
@@ -278,7 +278,8 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
 
     private static String password(String text) {
         if (!text.matches("\\P{Cntrl}{8,500}")) {
-            throw ProblemException.said(400, "password", SettingsText.PASSWORD_FORM.of().withCode("field-form"));
+            throw ProblemException.said(
+                    400, "password", SettingsText.PASSWORD_FORM.of().withCode("field-form"));
         }
         return text;
     }

@@ -79,8 +79,6 @@ enum BackupText implements Catalogue {
     GROUP,
     REPAIRING;
 
-
-
     @Override
     public String code() {
         return "backup-" + Texts.code(this);

@@ -133,7 +133,8 @@ public final class VmDefinition {
     static String of(State state, Vm present, boolean uncustomized) {
         ObjectNode json = described(state, present.atNextStart());
         ObjectNode belongings = json.putObject(Inheritance.BELONGINGS);
-        Belonging.of(state, present, uncustomized).forEach((kind, all) -> all.forEach(belongings.putArray(Texts.code(kind))::add));
+        Belonging.of(state, present, uncustomized)
+                .forEach((kind, all) -> all.forEach(belongings.putArray(Texts.code(kind))::add));
         ArrayNode filters = json.putArray(Inheritance.FILTERS);
         for (VmFilters.Filter filter : VmFilters.of(state, present)) {
             ObjectNode group = filters.addObject().put("network", filter.network());

@@ -2,7 +2,6 @@ package io.holdfast.manager.customization;
 
 import io.holdfast.manager.problem.Catalogue;
 import io.holdfast.manager.problem.Texts;
-import io.holdfast.manager.problem.Words;
 
 /** How a customization stands, in English and Chinese. */
 enum CustomizationText implements Catalogue {
@@ -22,8 +21,6 @@ enum CustomizationText implements Catalogue {
     UNCONFIRMED,
     REVERTED,
     EXPIRED;
-
-
 
     @Override
     public String code() {

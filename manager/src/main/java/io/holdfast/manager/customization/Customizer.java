@@ -1,6 +1,5 @@
 package io.holdfast.manager.customization;
 
-import io.holdfast.manager.store.Ledger;
 import io.holdfast.api.Api;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
@@ -23,6 +22,7 @@ import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.records.Records;
+import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskStatus;

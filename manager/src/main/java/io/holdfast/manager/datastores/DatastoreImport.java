@@ -136,7 +136,8 @@ record DatastoreImport(
                 .map(VmsItem::name)
                 .toList();
         if (!open.isEmpty()) {
-            report.warnings(List.of(DatastoreText.IMPORT_WITHOUT_FIREWALL.of(String.join(", ", open))
+            report.warnings(List.of(DatastoreText.IMPORT_WITHOUT_FIREWALL
+                    .of(String.join(", ", open))
                     .text()));
         }
     }

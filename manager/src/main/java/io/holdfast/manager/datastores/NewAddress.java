@@ -13,7 +13,6 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.StorageRequests;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.Addresses;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.agent.StorageAnswer;
@@ -81,8 +80,7 @@ record NewAddress(HostCalls calls) {
         List<Host> connected = HostCalls.connected(state);
         for (Host host : state.hosts().values()) {
             if (!connected.contains(host)) {
-                throw StorageRefusals.notThere(
-                        moved, DatastoreText.ABSENT.of(host.name()));
+                throw StorageRefusals.notThere(moved, DatastoreText.ABSENT.of(host.name()));
             }
         }
         if (connected.isEmpty()) {
@@ -95,8 +93,7 @@ record NewAddress(HostCalls calls) {
             if (!seen.getDatastoreId().equals(moved.id().value())
                     || !Set.of("", state.cluster().id().value()).contains(seen.getClusterId())) {
                 throw StorageRefusals.notThere(
-                        moved,
-                        DatastoreText.OTHER.of(first.host().name()));
+                        moved, DatastoreText.OTHER.of(first.host().name()));
             }
             List<String> lacking = new ArrayList<>(vms(state, moved, seen.getRunsMap(), (there, last) -> there < last));
             lacking.addAll(missingVolumes(first, moved));

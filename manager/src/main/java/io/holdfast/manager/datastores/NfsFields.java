@@ -1,7 +1,5 @@
 package io.holdfast.manager.datastores;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -16,6 +14,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An NFS export as fields of a body, and why a host can't use it. */
@@ -23,7 +23,8 @@ final class NfsFields {
     /** How an agent's sentence about a mount begins. */
     private static final Pattern TAG = Pattern.compile("(?:datastore \\S+: )?\\bnfs-([a-z3-]+): ");
 
-    private static final Map<String, NfsText> BY_TAG = Stream.of(NfsText.values()).collect(Collectors.toMap(NfsText::code, text -> text));
+    private static final Map<String, NfsText> BY_TAG =
+            Stream.of(NfsText.values()).collect(Collectors.toMap(NfsText::code, text -> text));
 
     private NfsFields() {}
 

@@ -23,11 +23,19 @@ final class StorageRefusals {
     }
 
     static ProblemException alive(Datastore asked, StorageAnswer seen) {
-        return refusal(asked, DatastoreText.DATASTORE_ALIVE.of(asked.name(), seen.getDatastoreId().isEmpty() ? "?" : seen.getDatastoreId()));
+        return refusal(
+                asked,
+                DatastoreText.DATASTORE_ALIVE.of(
+                        asked.name(), seen.getDatastoreId().isEmpty() ? "?" : seen.getDatastoreId()));
     }
 
     static ProblemException still(Datastore asked, StorageAnswer seen, @Nullable Definitions found) {
-        return refusal(asked, DatastoreText.DATASTORE_STILL.of(asked.name(), found == null ? seen.getDatastoreId() : found.storage().name(), found == null ? "?" : String.valueOf(found.machines().size())));
+        return refusal(
+                asked,
+                DatastoreText.DATASTORE_STILL.of(
+                        asked.name(),
+                        found == null ? seen.getDatastoreId() : found.storage().name(),
+                        found == null ? "?" : String.valueOf(found.machines().size())));
     }
 
     static ProblemException watched(Datastore asked, long seconds) {
@@ -55,7 +63,8 @@ final class StorageRefusals {
     }
 
     static ProblemException notForgotten(Datastore asked, String vms, int volumes) {
-        return ProblemException.said(422, "confirm", DatastoreText.DATASTORE_NOT_CONFIRMED.of(asked.name(), vms, volumes));
+        return ProblemException.said(
+                422, "confirm", DatastoreText.DATASTORE_NOT_CONFIRMED.of(asked.name(), vms, volumes));
     }
 
     /** The first few, for a sentence. */

@@ -1,9 +1,9 @@
 package io.holdfast.manager.help;
 
-import io.holdfast.manager.problem.Words;
 import io.holdfast.api.manual.Manual;
 import io.holdfast.api.manual.ManualSearch;
 import io.holdfast.api.manual.Page;
+import io.holdfast.manager.problem.Words;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -57,7 +57,8 @@ final class Layout {
 
     String page(Page page, String article) {
         boolean untranslated = language.equals("zh") && !page.isTranslation();
-        String note = untranslated ? "<p class=\"note\" lang=\"zh-CN\">" + say(HelpText.UNTRANSLATED.of()) + "</p>" : "";
+        String note =
+                untranslated ? "<p class=\"note\" lang=\"zh-CN\">" + say(HelpText.UNTRANSLATED.of()) + "</p>" : "";
         String sections = page.sections().stream()
                 .filter(section -> section.level() == 2)
                 .map(section -> link("#" + section.anchor(), section.title(), ""))
@@ -95,9 +96,8 @@ final class Layout {
 
     String missing() {
         String title = say(HelpText.NO_SUCH_PAGE.of());
-        String advice = manual.index(language).isEmpty()
-                ? say(HelpText.NO_MANUAL.of())
-                : say(HelpText.CHOOSE_A_PAGE.of());
+        String advice =
+                manual.index(language).isEmpty() ? say(HelpText.NO_MANUAL.of()) : say(HelpText.CHOOSE_A_PAGE.of());
         return frame(title, Manual.INDEX, "", "<article><h1>" + title + "</h1><p>" + advice + "</p></article>");
     }
 

@@ -2,10 +2,6 @@ package io.holdfast.manager.keys;
 
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemKind;
-import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Texts;
-import java.util.List;
-import java.util.Locale;
 
 /** Refusals about encryption, in both languages. */
 public enum KeyProblem implements ProblemKind {
@@ -37,8 +33,6 @@ public enum KeyProblem implements ProblemKind {
     public int status() {
         return status;
     }
-
-
 
     public ProblemException refusal(String... arguments) {
         return ProblemException.of(this, arguments);

@@ -151,7 +151,8 @@ public final class AgentReports {
                 told.getModelsList(),
                 told.getFeaturesList(),
                 told.getQemuVersion(),
-                told.getLibvirtVersion(), told.getKernelSeries());
+                told.getLibvirtVersion(),
+                told.getKernelSeries());
     }
 
     private static List<GuestCpu.OfGuests> guestCpus(Report report) {

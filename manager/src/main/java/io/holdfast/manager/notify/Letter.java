@@ -1,12 +1,11 @@
 package io.holdfast.manager.notify;
 
-import io.holdfast.manager.problem.Words;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.manager.notify.Outbox.Entry;
 import io.holdfast.manager.notify.Receiver.Severity;
+import io.holdfast.manager.problem.Words;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -15,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * One message with all that is new, in the receiver's language.
@@ -50,7 +50,8 @@ record Letter(String id, String subject, String text, ObjectNode json) {
         String language = receiver.language();
         return with(
                 UUID.randomUUID().toString(),
-                said(NotifyText.TEST_SUBJECT, language), said(NotifyText.TEST_BODY, language, receiver.name()) + "\n",
+                said(NotifyText.TEST_SUBJECT, language),
+                said(NotifyText.TEST_BODY, language, receiver.name()) + "\n",
                 List.of(),
                 List.of(),
                 0,
@@ -110,21 +111,26 @@ record Letter(String id, String subject, String text, ObjectNode json) {
         entries.stream().limit(MOST_LINES).forEach(entry -> {
             Notice notice = entry.notice();
             NotifyText line = notice.severity() == Severity.ERROR ? NotifyText.ERROR_LINE : NotifyText.WARNING_LINE;
-            String when = time(notice.sinceMillis()) + (entry.endedMillis() == 0 ? "" : " – " + time(entry.endedMillis()));
+            String when =
+                    time(notice.sinceMillis()) + (entry.endedMillis() == 0 ? "" : " – " + time(entry.endedMillis()));
             text.append(said(line, language, when, notice.text(language)))
                     .append("\n  ")
                     .append(notice.code())
                     .append('\n');
         });
         if (entries.size() > MOST_LINES) {
-            text.append(said(NotifyText.MORE_LINES, language, entries.size() - MOST_LINES)).append('\n');
+            text.append(said(NotifyText.MORE_LINES, language, entries.size() - MOST_LINES))
+                    .append('\n');
         }
         text.append('\n');
     }
 
     /** The arguments are in this language already. */
     private static String said(NotifyText text, String language, Object... arguments) {
-        return text.of(Stream.of(arguments).map(each -> Words.verbatim(String.valueOf(each))).toArray()).in(Locale.of(language));
+        return text.of(Stream.of(arguments)
+                        .map(each -> Words.verbatim(String.valueOf(each)))
+                        .toArray())
+                .in(Locale.of(language));
     }
 
     private static String time(long wallMillis) {

@@ -153,7 +153,8 @@ public final class ReceiverRoutes {
         String username = fields.text("username", "").strip();
         boolean acknowledged = fields.flag("acknowledged", true);
         if (!username.matches("[!-~]{0,32}") || !(username.isEmpty() || acknowledged)) {
-            throw ProblemException.said(400, "snmp.username", NotifyText.SNMP_USER_FORM.of().withCode("field-form"));
+            throw ProblemException.said(
+                    400, "snmp.username", NotifyText.SNMP_USER_FORM.of().withCode("field-form"));
         }
         return new Receiver.Snmp(server.getHostString(), server.getPort(), username, acknowledged);
     }
@@ -167,7 +168,8 @@ public final class ReceiverRoutes {
                         && before.server().equals(to.server())
                         && before.username().equals(to.username()));
         if (password == null ? !kept : !password.matches(to.username().isEmpty() ? ".{1,64}" : ".{8,64}")) {
-            throw ProblemException.said(400, "snmp.password", NotifyText.SNMP_PASSWORD_FORM.of().withCode("field-form"));
+            throw ProblemException.said(
+                    400, "snmp.password", NotifyText.SNMP_PASSWORD_FORM.of().withCode("field-form"));
         }
     }
 
@@ -182,7 +184,8 @@ public final class ReceiverRoutes {
         String given = secret(webhook, "token");
         String token = given == null ? null : SavedText.plain(given).strip();
         if (token != null && !Webhook.isToken(token)) {
-            throw ProblemException.said(400, "webhook.token", NotifyText.TOKEN_FORM.of().withCode("field-form"));
+            throw ProblemException.said(
+                    400, "webhook.token", NotifyText.TOKEN_FORM.of().withCode("field-form"));
         }
         return token;
     }

@@ -1,6 +1,5 @@
 package io.holdfast.manager.pair;
 
-import io.holdfast.manager.problem.Words;
 import io.holdfast.core.healing.Membership;
 import io.holdfast.core.healing.Roster;
 import io.holdfast.manager.engine.Answer;
@@ -14,6 +13,7 @@ import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.Fields;
@@ -86,22 +86,17 @@ public final class NodeRoutes {
             Membership.Objection objection, String kind, String name, HealingView view) {
         return switch (objection) {
             case UNKNOWN -> ProblemException.of(ProblemText.NOT_FOUND, kind, name);
-            case BUSY ->
-                NodeText.NODES_BUSY.refusal();
-            case NODES_NOT_WELL ->
-                NodeText.NODES_NOT_WELL.refusal();
-            case TOO_MANY ->
-                NodeText.TOO_MANY_NODES.refusal(Membership.MOST_NODES, name);
+            case BUSY -> NodeText.NODES_BUSY.refusal();
+            case NODES_NOT_WELL -> NodeText.NODES_NOT_WELL.refusal();
+            case TOO_MANY -> NodeText.TOO_MANY_NODES.refusal(Membership.MOST_NODES, name);
             case SPARE_NOT_READY -> {
                 var why = ManagementText.spare(
                         view.roster().spare(name).flatMap(spare -> view.rule().obstacle(spare, view.seen())));
                 yield NodeText.SPARE_NOT_READY.refusal(name, new Words("", why.en(), why.zh()));
             }
             case SAME_NAME -> sameName();
-            case LAST_TWO ->
-                NodeText.LAST_TWO_NODES.refusal(name);
-            case LEADS ->
-                NodeText.NODE_LEADS.refusal(name);
+            case LAST_TWO -> NodeText.LAST_TWO_NODES.refusal(name);
+            case LEADS -> NodeText.NODE_LEADS.refusal(name);
         };
     }
 

@@ -82,7 +82,12 @@ public final class SpareRoutes {
             roster.spare(spare.name())
                     .filter(other -> !other.address().equals(address))
                     .ifPresent(other -> {
-                        throw ProblemException.said(409, null, NodeText.SPARE_SAME_NAME.of(other.address(), spare.name()).withCode("same-name"));
+                        throw ProblemException.said(
+                                409,
+                                null,
+                                NodeText.SPARE_SAME_NAME
+                                        .of(other.address(), spare.name())
+                                        .withCode("same-name"));
                     });
             AuditedRequest.changes("spare " + spare.name(), null, new Roster.Node(spare.name(), address));
             return roster.with(spare);

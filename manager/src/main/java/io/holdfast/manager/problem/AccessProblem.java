@@ -1,8 +1,5 @@
 package io.holdfast.manager.problem;
 
-import java.util.List;
-import java.util.Locale;
-
 /** Refusals about sign-in, accounts and roles, in both languages. {@code {0}} is the first argument. */
 public enum AccessProblem implements ProblemKind {
     SIGN_IN_FIRST(401),
@@ -56,6 +53,4 @@ public enum AccessProblem implements ProblemKind {
     public int status() {
         return status;
     }
-
-
 }

@@ -1,8 +1,5 @@
 package io.holdfast.manager.problem;
 
-import java.util.List;
-import java.util.Locale;
-
 /** Refusals about BMCs, outlets and the hardware of guests. {@code {0}} is the first argument. */
 public enum HardwareProblem implements ProblemKind {
     BMC_NO_REDFISH(422),
@@ -30,8 +27,6 @@ public enum HardwareProblem implements ProblemKind {
     public int status() {
         return status;
     }
-
-
 
     /** As a warning in an answer that succeeds. */
     public Words words(Object... arguments) {

@@ -1,8 +1,5 @@
 package io.holdfast.manager.problem;
 
-import java.util.List;
-import java.util.Locale;
-
 /** Refusals about names, folders and quotas, in both languages. {@code {0}} is the first argument. */
 public enum InventoryProblem implements ProblemKind {
     TEXT_LONG(422),
@@ -40,6 +37,4 @@ public enum InventoryProblem implements ProblemKind {
     public int status() {
         return status;
     }
-
-
 }

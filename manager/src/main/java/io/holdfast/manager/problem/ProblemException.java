@@ -3,7 +3,6 @@ package io.holdfast.manager.problem;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
-import io.holdfast.core.text.Phrase;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

@@ -11,11 +11,11 @@ public interface ProblemKind extends Bundled {
 
     /** Code for programs, such as {@code field-required}. */
     default String code() {
- return Texts.code(name());
-}
+        return Texts.code(name());
+    }
 
     /** The sentence in this language. */
     default String text(Locale language, List<String> arguments) {
- return ProblemText.filled(english(), chinese(), language, arguments);
-}
+        return ProblemText.filled(english(), chinese(), language, arguments);
+    }
 }

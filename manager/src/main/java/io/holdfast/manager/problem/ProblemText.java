@@ -1,11 +1,11 @@
 package io.holdfast.manager.problem;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.holdfast.core.text.Sentence;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the management interface itself refuses, in both languages; what the core refuses has its texts in the core.
@@ -147,7 +147,8 @@ public enum ProblemText implements ProblemKind {
     CONSOLE_INCOMPLETE(500),
     INTERNAL(500);
 
-    private static final Map<String, String> CHINESE_KINDS = Stream.of(KindText.values()).collect(Collectors.toMap(KindText::english, KindText::chinese));
+    private static final Map<String, String> CHINESE_KINDS =
+            Stream.of(KindText.values()).collect(Collectors.toMap(KindText::english, KindText::chinese));
 
     private final int status;
 
@@ -159,8 +160,6 @@ public enum ProblemText implements ProblemKind {
     public int status() {
         return status;
     }
-
-
 
     public static String filled(String english, String chinese, Locale language, List<String> arguments) {
         boolean chineseWanted = Texts.isChinese(language);

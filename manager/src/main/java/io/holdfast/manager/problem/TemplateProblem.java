@@ -1,8 +1,5 @@
 package io.holdfast.manager.problem;
 
-import java.util.List;
-import java.util.Locale;
-
 /** Refusals about templates and guest customization, in both languages. */
 public enum TemplateProblem implements ProblemKind {
     TEMPLATE_NO_DISK(422),
@@ -29,6 +26,4 @@ public enum TemplateProblem implements ProblemKind {
     public int status() {
         return status;
     }
-
-
 }

@@ -1,9 +1,7 @@
 package io.holdfast.manager.qualify;
 
 import io.holdfast.manager.problem.Catalogue;
-import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
-import io.holdfast.manager.problem.Words;
 
 /** The steps of a qualification, their findings, and its refusals. */
 enum QualifyText implements Catalogue {
@@ -65,11 +63,8 @@ enum QualifyText implements Catalogue {
     SERVES_STORAGE,
     FOREIGN_BMC;
 
-
-
     @Override
     public String code() {
         return "qualify-" + Texts.code(this);
     }
-
 }

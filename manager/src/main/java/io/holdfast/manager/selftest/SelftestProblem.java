@@ -1,7 +1,7 @@
 package io.holdfast.manager.selftest;
 
-import io.holdfast.core.text.Bundled;
 import io.holdfast.core.State;
+import io.holdfast.core.text.Bundled;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
@@ -20,8 +20,8 @@ enum SelftestProblem implements Bundled {
     }
 
     ProblemException of(State state) {
-        Words words =
-                Words.fill(Texts.code(this), english(), chinese(), state.cluster().name());
+        Words words = Words.fill(
+                Texts.code(this), english(), chinese(), state.cluster().name());
         return ProblemException.said(status, words.code(), "", words.english(), words.chinese());
     }
 }

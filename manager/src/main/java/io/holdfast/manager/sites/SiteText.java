@@ -139,14 +139,10 @@ enum SiteText implements Catalogue {
 
     private static final int MOST_NAMED = 5;
 
-
-
     @Override
     public String code() {
         return "site-" + Texts.code(this);
     }
-
-
 
     static ProblemException refusalWith(int status, Words words) {
         return ProblemException.said(status, words.code(), null, words.english(), words.chinese());

@@ -1,6 +1,5 @@
 package io.holdfast.manager.store;
 
-import io.holdfast.core.inventory.HostCpu;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Request.AdoptRuns.Forgotten;
@@ -19,6 +18,7 @@ import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Shutdown;

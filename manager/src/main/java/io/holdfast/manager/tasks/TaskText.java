@@ -1,9 +1,7 @@
 package io.holdfast.manager.tasks;
 
 import io.holdfast.manager.problem.Catalogue;
-import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
-import io.holdfast.manager.problem.Words;
 
 /** The steps of tasks and the reasons for their ends, in English and Chinese. */
 public enum TaskText implements Catalogue {
@@ -58,12 +56,8 @@ public enum TaskText implements Catalogue {
     TOO_LONG,
     NOT_ANNOUNCED;
 
-
-
     @Override
     public String code() {
         return "task-" + Texts.code(this);
     }
-
-
 }

@@ -1,23 +1,47 @@
 package io.holdfast.manager.view;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.api.Api;
 import io.holdfast.core.arbiter.ArbiterCandidate;
 import io.holdfast.core.arbiter.ArbiterPlacement;
 import io.holdfast.core.healing.HealingRule;
 import io.holdfast.core.healing.Roster;
 import io.holdfast.manager.problem.Texts;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.store.SwitchOverRecord;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sentences about the management nodes in both languages. */
 public final class ManagementText {
     /** By the supervisor's code of the alarm. */
-    private static final Map<String, ViewText> ALARMS = Stream.of(ViewText.NO_SPARE_VOTE, ViewText.ARBITER_SILENT, ViewText.STANDBY_NOT_IN_SYNC, ViewText.VIP_NOT_AT_LEADER, ViewText.DATABASE_NOT_PRIMARY, ViewText.DATABASE_DAMAGED, ViewText.RECOVERY_NEEDS_OPERATOR, ViewText.NOT_DURABLE, ViewText.SERVICE_FLAPPING, ViewText.SERVICE_RESTARTED, ViewText.MANAGER_SLOW, ViewText.VIP_FLAPPING, ViewText.PEER_SILENT, ViewText.PROBABLY_ISOLATED, ViewText.VIP_TWICE, ViewText.VIP_NOWHERE, ViewText.SUPERVISOR_SILENT, ViewText.ARBITER_WITHOUT_HOST, ViewText.TOO_MANY_VOTES, ViewText.NODE_NOT_REPLACED, ViewText.NO_SPARE_READY, ViewText.RETIRED_NODE_RUNS, ViewText.NOBODY_LEADS).collect(Collectors.toMap(ViewText::code, text -> text));
+    private static final Map<String, ViewText> ALARMS = Stream.of(
+                    ViewText.NO_SPARE_VOTE,
+                    ViewText.ARBITER_SILENT,
+                    ViewText.STANDBY_NOT_IN_SYNC,
+                    ViewText.VIP_NOT_AT_LEADER,
+                    ViewText.DATABASE_NOT_PRIMARY,
+                    ViewText.DATABASE_DAMAGED,
+                    ViewText.RECOVERY_NEEDS_OPERATOR,
+                    ViewText.NOT_DURABLE,
+                    ViewText.SERVICE_FLAPPING,
+                    ViewText.SERVICE_RESTARTED,
+                    ViewText.MANAGER_SLOW,
+                    ViewText.VIP_FLAPPING,
+                    ViewText.PEER_SILENT,
+                    ViewText.PROBABLY_ISOLATED,
+                    ViewText.VIP_TWICE,
+                    ViewText.VIP_NOWHERE,
+                    ViewText.SUPERVISOR_SILENT,
+                    ViewText.ARBITER_WITHOUT_HOST,
+                    ViewText.TOO_MANY_VOTES,
+                    ViewText.NODE_NOT_REPLACED,
+                    ViewText.NO_SPARE_READY,
+                    ViewText.RETIRED_NODE_RUNS,
+                    ViewText.NOBODY_LEADS)
+            .collect(Collectors.toMap(ViewText::code, text -> text));
 
     private ManagementText() {}
 
@@ -36,14 +60,10 @@ public final class ManagementText {
         return object(
                 switch (record.cause()) {
                     case FIRST -> ViewText.LEADS_FIRST.of(record.to());
-                    case PLANNED ->
-                        ViewText.LEADS_PLANNED.of(record.from(), record.to());
-                    case TAKEOVER ->
-                        ViewText.LEADS_TAKEOVER.of(record.from(), record.to());
-                    case RESTART ->
-                        ViewText.LEADS_RESTART.of(record.to());
-                    case STALL ->
-                        ViewText.LEADS_STALL.of(record.to());
+                    case PLANNED -> ViewText.LEADS_PLANNED.of(record.from(), record.to());
+                    case TAKEOVER -> ViewText.LEADS_TAKEOVER.of(record.from(), record.to());
+                    case RESTART -> ViewText.LEADS_RESTART.of(record.to());
+                    case STALL -> ViewText.LEADS_STALL.of(record.to());
                 });
     }
 
@@ -52,17 +72,11 @@ public final class ManagementText {
         String to = placement.hostName();
         String from = placement.fromName();
         Words why = switch (placement.cause()) {
-            case ASKED ->
-                from.isEmpty()
-                        ? ViewText.ARBITER_SET_UP.of(to)
-                        : ViewText.ARBITER_ASKED.of(from, to);
+            case ASKED -> from.isEmpty() ? ViewText.ARBITER_SET_UP.of(to) : ViewText.ARBITER_ASKED.of(from, to);
             case HOST_DEAD -> ViewText.ARBITER_HOST_DEAD.of(from, to);
-            case NOT_COUNTED ->
-                ViewText.ARBITER_NOT_COUNTED.of(from, to);
-            case HOST_WORK ->
-                ViewText.ARBITER_HOST_WORK.of(from, to);
-            case HOST_REMOVED ->
-                ViewText.ARBITER_HOST_REMOVED.of(from, to);
+            case NOT_COUNTED -> ViewText.ARBITER_NOT_COUNTED.of(from, to);
+            case HOST_WORK -> ViewText.ARBITER_HOST_WORK.of(from, to);
+            case HOST_REMOVED -> ViewText.ARBITER_HOST_REMOVED.of(from, to);
             case HOME_BACK -> ViewText.ARBITER_HOME_BACK.of(to);
             case NO_PAIR -> ViewText.ARBITER_NO_PAIR.of();
         };
@@ -109,10 +123,7 @@ public final class ManagementText {
         String to = replacement.to().name();
         String lost = replacement.lost();
         if (replacement.adds()) {
-            return object(
-                    replacement.decided()
-                            ? ViewText.ADDED_STARTS.of(to)
-                            : ViewText.ADDED_COPIES.of(to));
+            return object(replacement.decided() ? ViewText.ADDED_STARTS.of(to) : ViewText.ADDED_COPIES.of(to));
         }
         return object(
                 replacement.decided()

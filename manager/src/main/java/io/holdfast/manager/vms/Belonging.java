@@ -1,11 +1,11 @@
 package io.holdfast.manager.vms;
 
-import io.holdfast.core.text.Bundled;
 import io.holdfast.core.State;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.guests.Service;
 import io.holdfast.core.inventory.PortGroup;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.text.Bundled;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import java.util.ArrayList;
@@ -37,8 +37,6 @@ public enum Belonging implements Bundled {
     NOTES;
 
     private static final String WITHHELD = "…";
-
-
 
     /** What this VM has, with the names of the things. The VM itself may be gone. */
     public static Map<Belonging, List<String>> of(State state, Vm vm) {
@@ -73,7 +71,8 @@ public enum Belonging implements Bundled {
             lost.removeAll(kind.things(state, made).toList());
             if (!lost.isEmpty()) {
                 String names = named || kind == TAGS ? String.join(", ", lost) : WITHHELD;
-                warnings.add(Words.fill("behind-" + Texts.code(kind), kind.english(), kind.chinese(), made.name(), names));
+                warnings.add(
+                        Words.fill("behind-" + Texts.code(kind), kind.english(), kind.chinese(), made.name(), names));
             }
         });
         return warnings;

@@ -28,7 +28,6 @@ import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.volumes.RunChanges;
@@ -212,7 +211,8 @@ public final class DeviceRoutes {
 
     /** A BIOS boots only its first disk, and nothing would tell why the guest stays dark. */
     private static Api.Text beside(Disk disk, List<String> vacated) {
-        return VmText.PLUG_BESIDE_FREE_PLACE.of(disk.id(), String.join(", ", vacated), vacated.getFirst())
+        return VmText.PLUG_BESIDE_FREE_PLACE
+                .of(disk.id(), String.join(", ", vacated), vacated.getFirst())
                 .text();
     }
 

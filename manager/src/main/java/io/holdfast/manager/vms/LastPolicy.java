@@ -3,7 +3,6 @@ package io.holdfast.manager.vms;
 import io.holdfast.api.Api;
 import io.holdfast.core.backup.BackupPolicy;
 import io.holdfast.core.inventory.Vm;
-import io.holdfast.manager.problem.Words;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,7 +20,8 @@ record LastPolicy(Supplier<Collection<BackupPolicy>> policies) {
         return all.stream()
                 .filter(policy -> policy.covers(before))
                 .findFirst()
-                .map(left -> List.of(VmText.LEFT_LAST_BACKUP_POLICY.of(after.name(), left.name(), left.tag())
+                .map(left -> List.of(VmText.LEFT_LAST_BACKUP_POLICY
+                        .of(after.name(), left.name(), left.tag())
                         .text()))
                 .orElse(null);
     }

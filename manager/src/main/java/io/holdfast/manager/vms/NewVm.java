@@ -1,6 +1,5 @@
 package io.holdfast.manager.vms;
 
-import java.util.function.Predicate;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.cpu.CpuAllocation;
@@ -50,6 +49,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

@@ -49,7 +49,11 @@ record OperationRoutes(Directory directory) {
         }
         if (judgement.refusal() instanceof Rejected refusal && refusal.message() == Refusal.REJECT_MOVE) {
             // The core's sentence names a target host.
-            return view.refusal(VmText.NO_MIGRATION.of(refusal.arguments().getFirst(), Words.ofArgument(refusal.arguments().getLast())).withCode(Texts.code(refusal.message()))
+            return view.refusal(VmText.NO_MIGRATION
+                    .of(
+                            refusal.arguments().getFirst(),
+                            Words.ofArgument(refusal.arguments().getLast()))
+                    .withCode(Texts.code(refusal.message()))
                     .text());
         }
         return VmOperations.problem(operation, judgement) instanceof ProblemException refused

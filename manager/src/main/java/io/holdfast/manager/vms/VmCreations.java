@@ -128,8 +128,7 @@ final class VmCreations {
 
     /** For {@code anew} of {@link #serve}, once nothing speaks against the VM. */
     void add(Context context, ClusterLoop loop, Vm vm, NewVm asked, List<Words> warnings) {
-        Order order =
-                new Order(vm, made(asked), asked.copies(), warnings, Writes.key(context), fingerprint(context));
+        Order order = new Order(vm, made(asked), asked.copies(), warnings, Writes.key(context), fingerprint(context));
         if (order.made().isEmpty()) {
             frame.writes().submit(context, loop, last(order));
             return;

@@ -1,6 +1,5 @@
 package io.holdfast.manager.vms;
 
-import io.holdfast.manager.problem.Words;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
@@ -30,6 +29,7 @@ import io.holdfast.manager.moves.MoveTask;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.TuningFields;

@@ -93,7 +93,8 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
             last = " (" + failed.host() + ": " + failed.reason() + ")";
         }
         String install = "apt-get install virt-v2v nbdkit libnbd-bin" + (windows ? " rhsrvany" : "");
-        throw VolumeText.IMPORT_NO_CONVERTER.refusal(datastores[0].name(), Words.verbatim(last), Words.verbatim(install));
+        throw VolumeText.IMPORT_NO_CONVERTER.refusal(
+                datastores[0].name(), Words.verbatim(last), Words.verbatim(install));
     }
 
     /**

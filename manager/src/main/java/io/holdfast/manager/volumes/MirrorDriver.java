@@ -1,6 +1,5 @@
 package io.holdfast.manager.volumes;
 
-import io.holdfast.manager.problem.Words;
 import io.holdfast.core.Request.MirrorReported;
 import io.holdfast.core.Request.MirrorReported.Found;
 import io.holdfast.core.State;
@@ -16,6 +15,7 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.Command;
@@ -57,7 +57,8 @@ public final class MirrorDriver {
         Words why = ended
                 ? VolumeText.DISK_MOVE_RUN_ENDED.of(name, volume.name())
                 : VolumeText.DISK_MOVE_FAILED.of(mirror.problem(), name, volume.name());
-        return new VolumeMaker.Progress(0, ProblemException.said(409, null, why.withCode(VolumeText.DISK_MOVE_FAILED.code())));
+        return new VolumeMaker.Progress(
+                0, ProblemException.said(409, null, why.withCode(VolumeText.DISK_MOVE_FAILED.code())));
     }
 
     /** Asks the host again, unless a question is open. Returns at once. */

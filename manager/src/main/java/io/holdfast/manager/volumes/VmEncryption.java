@@ -19,7 +19,6 @@ import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.keys.KeyProblem;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.javalin.http.Context;
@@ -99,8 +98,7 @@ record VmEncryption(Frame frame, VolumeWorks works) {
     private Answer answer(State state, Vm vm) {
         List<Api.Text> files = EncryptedVms.plainDisks(vm).stream()
                 .filter(disk -> state.volumes().values().stream().noneMatch(volume -> volume.is(disk)))
-                .map(disk -> VolumeText.PLAIN_FILE_STAYS.of(disk.volume())
-                        .text())
+                .map(disk -> VolumeText.PLAIN_FILE_STAYS.of(disk.volume()).text())
                 .toList();
         return new Answer(
                 202,

@@ -259,7 +259,10 @@ public final class VolumeWorks {
         UploadForm form = UploadForm.of(context, size);
         // A browser repeats a request by itself when its connection is reset.
         if (offset == 0 && broken.heldBytes(loop.state(), volume) > 0) {
-            throw ProblemException.said(409, null, VolumeText.UPLOAD_GIVEN_UP.of(volume.name()).withCode(ProblemText.UPLOAD_BROKE_OFF.code()));
+            throw ProblemException.said(
+                    409,
+                    null,
+                    VolumeText.UPLOAD_GIVEN_UP.of(volume.name()).withCode(ProblemText.UPLOAD_BROKE_OFF.code()));
         }
         Reception.Start start = new Reception.Start(offset >= 0, offset > 0 ? held(loop, volume) : null);
         if (offset > 0 && (start.offset() != offset || size != volume.sizeBytes())) {

@@ -1,7 +1,7 @@
 package io.holdfast.manager.vsphere;
 
-import io.holdfast.manager.problem.Catalogue;
 import io.holdfast.core.text.Sentence;
+import io.holdfast.manager.problem.Catalogue;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
@@ -108,8 +108,6 @@ enum VsphereText implements Catalogue {
     WAVE_HAS_RUN,
     OLD_AGENT;
 
-
-
     String in(Locale language, Object... arguments) {
         boolean inChinese = language.getLanguage().equals("zh");
         return Sentence.fill(
@@ -122,8 +120,6 @@ enum VsphereText implements Catalogue {
     public String code() {
         return "vsphere-" + Texts.code(this);
     }
-
-
 
     /** A closer reason, under the code by which scripts know this refusal. */
     ProblemException asDiskKind(Object... arguments) {

@@ -55,7 +55,7 @@ public record ArmCpu(String name, List<String> features, String kernelSeries) {
         return new ArmCpu(
                 String.join(" + ", kinds),
                 Stream.of(field(cpuinfo, "Features").split(" ")).sorted().toList(),
- kernelRelease.replaceFirst("^(\\d+\\.\\d+).*", "$1"));
+                kernelRelease.replaceFirst("^(\\d+\\.\\d+).*", "$1"));
     }
 
     private static String field(String text, String key) throws IOException {

@@ -39,7 +39,8 @@ class ArmHostTest {
         ArmCpu server = ArmCpu.parse(core("0x48", "0xd01").repeat(128), "6.12.57+deb13-arm64");
         assertThat(server).isEqualTo(new ArmCpu("HiSilicon 0xd01 r1p0", List.of("aes", "asimd", "fp"), "6.12"));
         assertThat(server.saved()).isEqualTo("HiSilicon0xd01r1p0 host +aes +asimd +fp");
-        assertThat(ArmCpu.parse(core("0x41", "0xd08") + core("0x99", "0x001"), "6.12").name())
+        assertThat(ArmCpu.parse(core("0x41", "0xd08") + core("0x99", "0x001"), "6.12")
+                        .name())
                 .isEqualTo("0x99 0x001 r1p0 + Arm 0xd08 r1p0");
         assertThatThrownBy(() -> ArmCpu.parse("flags : vmx", "6.12")).hasMessageContaining("no ARM64 CPU");
     }
@@ -81,7 +82,8 @@ class ArmHostTest {
         String cpuinfo = core("0x48", "0xd01");
         String here = ArmCpu.parse(cpuinfo, "6.12.57+deb13-arm64").saved();
         assertThat(ArmCpu.fits(ArmCpu.parse(cpuinfo, "6.12.9").saved(), here)).isTrue();
-        assertThat(ArmCpu.fits(ArmCpu.parse(cpuinfo, "6.1.0-30-arm64").saved(), here)).isFalse();
+        assertThat(ArmCpu.fits(ArmCpu.parse(cpuinfo, "6.1.0-30-arm64").saved(), here))
+                .isFalse();
         assertThat(ArmCpu.fits("HiSilicon0xd01r1p0 host +aes +asimd +fp", here)).isTrue();
         assertThat(ArmCpu.fits("HiSilicon0xd01r1p0 host +aes +asimd", here)).isFalse();
     }

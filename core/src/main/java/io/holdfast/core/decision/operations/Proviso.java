@@ -1,12 +1,12 @@
 package io.holdfast.core.decision.operations;
 
-import io.holdfast.core.text.Bundled;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.EncryptedVms;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.text.Bundled;
 
 /** Limits a cell to some of the VMs in its condition. */
 public enum Proviso implements Bundled {
@@ -20,8 +20,6 @@ public enum Proviso implements Bundled {
     UNSHARED,
     MIGRATES_LIVE,
     ON_TWO_HOSTS;
-
-
 
     boolean holds(StepDraft turn, Vm vm) {
         Placement live = turn.live(vm.id());

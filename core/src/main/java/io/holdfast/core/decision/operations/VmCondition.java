@@ -37,8 +37,6 @@ public enum VmCondition implements Bundled {
     IN_BACKUP,
     IN_DISK_EXPORT;
 
-
-
     public Cell cell(VmOperation operation) {
         return switch (this) {
             case TEST_COPY -> TraitRules.testCopy(operation);

@@ -37,8 +37,6 @@ public enum VmOperation implements Bundled {
     REPLICATE,
     DELETE;
 
-
-
     public static VmOperation saving(Memory.Wish memory) {
         return switch (memory) {
             case NONE -> SNAPSHOT;

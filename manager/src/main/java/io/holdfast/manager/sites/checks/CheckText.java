@@ -20,8 +20,6 @@ public enum CheckText implements Catalogue {
 
     private static final int MOST_NAMED = 10;
 
-
-
     @Override
     public String code() {
         return "site-" + Texts.code(this);

@@ -2,7 +2,6 @@ package io.holdfast.manager.sites.verification;
 
 import io.holdfast.manager.problem.Catalogue;
 import io.holdfast.manager.problem.Texts;
-import io.holdfast.manager.problem.Words;
 
 /** What a verification has to say, in English and Chinese. */
 enum VerifyText implements Catalogue {
@@ -15,8 +14,6 @@ enum VerifyText implements Catalogue {
     STUCK,
     LEFT,
     MORE;
-
-
 
     @Override
     public String code() {
