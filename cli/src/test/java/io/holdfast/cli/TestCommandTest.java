@@ -314,9 +314,9 @@ class TestCommandTest {
     }
 
     @Test
-    void eachRunOfCiHasOnlyTheMainPromiseAndTheAgentOnDebian13() throws Exception {
+    void eachRunOfCiHasOnlyTheMainPromiseTheAgentOnDebian13AndASliceOfPairs() throws Exception {
         assertThat(withTheRealList("echo ${SECTION[each]}; echo \"${STORY_COMMAND[agent]}\""))
-                .isEqualTo("policy-table hosts agent pair\njunit-on-host agent *");
+                .isEqualTo("policy-table hosts agent pair pairs\njunit-on-host agent *");
     }
 
     @Test
