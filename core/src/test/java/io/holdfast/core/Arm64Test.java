@@ -192,7 +192,7 @@ class Arm64Test {
         assertThat(world.request(new Request.MoveVm(vm, World.host(2), true)))
                 .asString()
                 .contains("CPU_OTHER_KERNEL", "6.12", "6.16");
-        assertThat(CpuModelCheck.of(world.state).toString()).contains("6.16");
+        assertThat(CpuModelCheck.of(world.state)).extracting(Check::finding).containsExactly(Finding.CPU_RESTARTS);
         assertThat(world.request(new Request.MoveVm(vm, World.host(3), true))).isNull();
     }
 }

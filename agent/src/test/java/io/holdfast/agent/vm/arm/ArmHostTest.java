@@ -38,7 +38,7 @@ class ArmHostTest {
     void aCpuIsNamedByEachKindOfItsCores() throws IOException {
         ArmCpu server = ArmCpu.parse(core("0x48", "0xd01").repeat(128), "6.12.57+deb13-arm64");
         assertThat(server).isEqualTo(new ArmCpu("HiSilicon 0xd01 r1p0", List.of("aes", "asimd", "fp"), "6.12"));
-        assertThat(server.saved()).isEqualTo("HiSilicon0xd01r1p0 host +aes +asimd +fp");
+        assertThat(server.saved()).isEqualTo("HiSilicon0xd01r1p0 host +aes +asimd +fp on Linux 6.12");
         assertThat(ArmCpu.parse(core("0x41", "0xd08") + core("0x99", "0x001"), "6.12")
                         .name())
                 .isEqualTo("0x99 0x001 r1p0 + Arm 0xd08 r1p0");
