@@ -1,11 +1,12 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
 import { identityIs } from "../access/identity";
-import { ActionBar } from "../actions";
+import { ActionBar, ActionMenu } from "../actions";
 import { adaptVm } from "../api/adapt";
 import type { Schemas } from "../api/client";
 import { show } from "../testing/render";
 import { apiVm } from "../testing/samples";
+import "../actions/OpenedMenu";
 import "../actions/Question";
 import { ExportDialog } from "./ExportDialog";
 import { MoveDialog } from "./MoveDialog";
@@ -127,9 +128,9 @@ it.each([
 ])("the table's reason %s goes before the power state", async (code, condition, shown) => {
   refusing("ova-export", code, condition);
   signIn("operator");
-  await show(<ActionBar actions={asButtons} things={[web1]} />);
-  fireEvent.mouseEnter(screen.getByText("Export as OVA").closest("button") as HTMLElement);
-  await waitFor(() => expect(screen.getByRole("tooltip").textContent).toBe(shown));
+  await show(<ActionMenu actions={vmActions} things={[web1]} />);
+  fireEvent.click(screen.getByRole("button"));
+  await waitFor(() => expect(document.querySelector('[data-action="export"] .action-note')?.textContent).toBe(shown));
 });
 
 it("a VM whose live migration the table refuses is offered only a cold one", async () => {

@@ -99,7 +99,7 @@ class RepositoryTest {
     void noPackageHasMoreThanFortyTypes() {
         Map<Path, Long> types = files("java")
                 .map(ROOT::relativize)
-                .filter(file -> file.toString().contains("/src/main/java/") && !file.startsWith("lab"))
+                .filter(file -> file.toString().contains("/src/main/java/"))
                 .filter(file -> !file.endsWith("package-info.java"))
                 .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
 

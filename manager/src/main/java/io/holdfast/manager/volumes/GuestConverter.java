@@ -133,7 +133,7 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
                     before.passthrough());
             return vm.withDisks(disks).withHardware(vm.hardware().withDevices(after));
         } catch (HostSessions.Refusal refused) {
-            throw VolumeText.IMPORT_NOT_CONVERTED.refusal(host.name(), vm.name(), refused.getMessage());
+            throw VolumeText.IMPORT_NOT_CONVERTED.refusal(host.name(), vm.name(), String.valueOf(refused.getMessage()));
         }
     }
 

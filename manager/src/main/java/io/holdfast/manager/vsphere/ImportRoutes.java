@@ -255,7 +255,8 @@ final class ImportRoutes {
                 .filter(volume ->
                         !disk.readOnly() && !volume.image() && !volume.sha256().isEmpty())
                 .findFirst()
-                .orElseThrow(() -> UploadText.IMPORT_NOT_UPLOADED.refusal(disk.volume()));
+                .orElseThrow(() -> VsphereText.refusing(
+                        VsphereText.NOT_UPLOADED.of(disk.volume()).withCode("import-not-uploaded")));
     }
 
     private static @Nullable Volume virtioWin(Fields fields, State state) {

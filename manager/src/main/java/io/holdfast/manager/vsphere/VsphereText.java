@@ -106,7 +106,8 @@ enum VsphereText implements Catalogue {
     WAVE_IMPORT_FAILED,
     WAVE_NOT_STARTED,
     WAVE_HAS_RUN,
-    OLD_AGENT;
+    OLD_AGENT,
+    NOT_UPLOADED;
 
     String in(Locale language, Object... arguments) {
         boolean inChinese = language.getLanguage().equals("zh");
