@@ -131,7 +131,7 @@ public final class OfflineStory extends SetupStory {
     }
 
     private String selftest(ReferenceCluster cluster) {
-        long steps = new Api.Selftest(Json.parseOrMissing(cluster.first().type("holdfast selftest --json --minutes 1")))
+        long steps = new Api.Selftest(Json.parseOrMissing(cluster.first().type("holdfast selftest --json --minutes 3")))
                 .steps();
         figures.put("selftestSteps", steps);
         return steps + " steps";
