@@ -23,13 +23,12 @@ public final class Plan {
 
     /** Each operation comes once before any comes again, so a walk that is cut short has still tried them all. */
     public static List<Case> cases(Scope scope, List<Fault> faults) {
-        List<Storage> storages = scope.datastores().stream()
-                .flatMap(datastore -> Storage.of(datastore).stream())
-                .distinct()
-                .sorted()
-                .toList();
         Plan plan = new Plan(Stream.<List<? extends Factor>>of(
-                        List.of(Work.values()), faults, List.of(Power.values()), storages, List.of(Trait.values()))
+                        List.of(Work.values()),
+                        faults,
+                        List.of(Power.values()),
+                        storages(scope),
+                        List.of(Trait.values()))
                 .<Factor>flatMap(List::stream)
                 .filter(factor -> factor.madeBy().flatMap(scope::lacks).isEmpty()
                         && (factor != Trait.ENCRYPTED || scope.encrypts()))
@@ -44,11 +43,32 @@ public final class Plan {
         return cases;
     }
 
+    /** Only each operation with each kind of storage, on the plainest VM that allows it. */
+    public static List<Case> plainCases(Scope scope) {
+        return Stream.of(Operation.values())
+                .filter(operation -> scope.lacks(operation).isEmpty())
+                .flatMap(operation -> storages(scope).stream()
+                        .flatMap(storage -> completed(plainest(operation), List.of(storage)).stream()))
+                .toList();
+    }
+
+    private static List<Storage> storages(Scope scope) {
+        return scope.datastores().stream()
+                .flatMap(datastore -> Storage.of(datastore).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static Case plainest(Operation operation) {
+        return new Case(operation, operation.needsSnapshot() ? List.of(Trait.SNAPSHOTS) : List.of());
+    }
+
     /** Takes in each uncovered factor that still leaves a possible case. */
     private Optional<Case> next(Operation operation) {
         List<Factor> shuffled = new ArrayList<>(factors);
         Collections.shuffle(shuffled, random);
-        Case chosen = new Case(operation, operation.needsSnapshot() ? List.of(Trait.SNAPSHOTS) : List.of());
+        Case chosen = plainest(operation);
         for (Factor factor : shuffled) {
             if (!covered.containsAll(new Case(operation, List.of(factor)).pairs())
                     && completed(chosen.with(factor), shuffled).isPresent()) {

@@ -57,6 +57,20 @@ class PlanTest {
     }
 
     @Test
+    void plainCasesCoverEachPairWithStorageWithoutWorkOrFaults() {
+        Scope san = new Scope("c", List.of(HOST, HOST), List.of(datastore("san")), "business", "nas", true);
+        List<Case> plain = Plan.plainCases(san);
+        assertThat(pairs(plain))
+                .filteredOn(pair -> pair.endsWith("/san"))
+                .hasSameSizeAs(plain)
+                .containsExactlyInAnyOrderElementsOf(pairs(Plan.cases(san, List.of(FAULT))).stream()
+                        .filter(pair -> pair.endsWith("/san"))
+                        .toList());
+        assertThat(plain.stream().flatMap(each -> each.factors().stream()))
+                .allMatch(factor -> factor instanceof Storage || factor instanceof Power || factor == Trait.SNAPSHOTS);
+    }
+
+    @Test
     void aWalkThatIsCutShortHasTriedEachOperation() {
         assertThat(whole().stream().limit(Operation.values().length).map(Case::operation))
                 .containsExactly(Operation.values());

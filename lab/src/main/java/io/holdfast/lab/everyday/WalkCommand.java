@@ -58,6 +58,9 @@ public final class WalkCommand implements Callable<Integer> {
             description = "of the pairs, each Nth case from the Kth; seed/N lets the seed choose K; K may be a list")
     String slice = "";
 
+    @Option(names = "--plain", description = "of the pairs, only each operation with each kind of storage")
+    boolean plain;
+
     @Option(names = "--storage", description = "directory (default), ceph (default of --pairs) or san")
     String storage = "";
 
@@ -82,8 +85,9 @@ public final class WalkCommand implements Callable<Integer> {
         if (storage.isEmpty()) {
             storage = pairs ? "ceph" : "directory";
         }
-        if (pairs ? !without.isEmpty() : !slice.isEmpty()) {
-            throw new LabException("--slice is only for a walk with --pairs, and --without only for a random one");
+        if (pairs ? !without.isEmpty() : plain || !slice.isEmpty()) {
+            throw new LabException(
+                    "--slice and --plain are only for a walk with --pairs, and --without only for a random one");
         }
         Site.Storage chosen = storage();
         Set<Kind> kinds = kinds();
@@ -165,7 +169,11 @@ public final class WalkCommand implements Callable<Integer> {
             Cluster.step(progress, "repository and keys", _ -> site.prepareForTestVms());
             long began = System.nanoTime();
             report = new PairWalk(site, new ApiClient(site.server(), "en", RootKey.value()))
-                    .run(cases, progress, now -> file.ifPresent(to -> write(to, now, System.nanoTime() - began)));
+                    .run(
+                            plain,
+                            cases,
+                            progress,
+                            now -> file.ifPresent(to -> write(to, now, System.nanoTime() - began)));
             site.keepLogs();
         }
         report.violations()

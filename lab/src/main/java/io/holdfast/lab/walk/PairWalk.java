@@ -92,11 +92,12 @@ public final class PairWalk {
     }
 
     /**
+     * @param plain only the pairs with a kind of storage
      * @param chosen by the number of a case
      * @param told gets the report after each case
      */
-    public Report run(IntPredicate chosen, Progress progress, Consumer<Report> told) {
-        List<Case> cases = Plan.cases(scope, faults());
+    public Report run(boolean plain, IntPredicate chosen, Progress progress, Consumer<Report> told) {
+        List<Case> cases = plain ? Plan.plainCases(scope) : Plan.cases(scope, faults());
         List<Integer> numbers =
                 IntStream.rangeClosed(1, cases.size()).filter(chosen).boxed().toList();
         Set<String> open = new TreeSet<>();
