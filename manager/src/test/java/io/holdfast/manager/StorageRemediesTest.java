@@ -2,6 +2,7 @@ package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Report;
@@ -23,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 class StorageRemediesTest extends BackupRoutesRig {
     /** Each class follows the advice of these alarms in the state that raises them. */
     private static final Map<String, String> FOLLOWED_BY = Map.ofEntries(
-            Map.entry("RemediesStory", "datastore-space datastore-full guest-io-error definitions-stale ceph-replicas"),
+            Map.entry("RemediesStory", "datastore-space datastore-full guest-io-error ceph-replicas"),
             Map.entry(
                     "StorageRemediesTest",
-                    "snapshot-plan tpm-unsaved ceph-health ceph-unknown ceph-path ceph-withdrawn ceph-key"),
+                    "snapshot-plan tpm-unsaved definitions-stale ceph-health ceph-unknown ceph-path ceph-withdrawn ceph-key"),
             Map.entry("SanVolumeTrials", "guest-no-room"),
             Map.entry("DatastoreCopyTest", "datastore-copies"),
             Map.entry("CephLifeStory", "ceph-disk-failed ceph-rebuild-held"),
@@ -111,6 +112,22 @@ class StorageRemediesTest extends BackupRoutesRig {
         raised("tpm-unsaved");
         cluster.host("host1").hardware = Report.getDefaultInstance();
         ended("tpm-unsaved");
+    }
+
+    @Test
+    void definitionsCatchUpWhenTheNamedCauseIsGone() {
+        TwinStorage.Area area = agents.storage.areas.values().iterator().next();
+        until(() -> !area.definitions.isEmpty());
+        agents.storage.refusesDefinitions = true;
+        send(200, "PATCH", "/vms/web", "{'priority': 'lowest'}");
+        raised("definitions-stale");
+        assertThat(text("/alarms")).contains("Input/output error");
+        ByteString stale = area.definitions;
+
+        agents.storage.refusesDefinitions = false;
+
+        ended("definitions-stale");
+        assertThat(area.definitions).isNotEqualTo(stale);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import com.google.protobuf.ByteString;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.StorageAnswer;
 import io.holdfast.protocol.agent.StorageRequest;
 import io.holdfast.protocol.agent.VolumeUse;
@@ -35,6 +36,8 @@ final class TwinStorage {
     final Map<String, VolumeUse> uses = new ConcurrentHashMap<>();
 
     final AtomicInteger measurements = new AtomicInteger();
+
+    volatile boolean refusesDefinitions;
 
     /** An export is the same wherever it is mounted. */
     static String place(Datastore datastore) {
@@ -84,7 +87,13 @@ final class TwinStorage {
                 answer.putAllRuns(area.runs);
             }
             case READ_DEFINITIONS -> answer.setDefinitions(area.definitions);
-            case WRITE_DEFINITIONS -> area.definitions = asked.getWriteDefinitions();
+            case WRITE_DEFINITIONS -> {
+                if (refusesDefinitions) {
+                    result.setOutcome(Outcome.FAILED).setMessage("Input/output error");
+                } else {
+                    area.definitions = asked.getWriteDefinitions();
+                }
+            }
             case LIST_VOLUMES -> answer.addAllVolumes(files);
             case MEASURE_VOLUMES -> {
                 measurements.incrementAndGet();

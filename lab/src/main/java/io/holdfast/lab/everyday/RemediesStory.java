@@ -16,7 +16,6 @@ import io.holdfast.lab.walk.Site;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -102,15 +101,16 @@ public final class RemediesStory {
     }
 
     private String fullDirectory() {
-        String[] alarms = {"datastore-full", "guest-io-error", "definitions-stale"};
+        String[] alarms = {"datastore-full", "guest-io-error"};
+        // After a snapshot, each write of the guest needs new space.
+        site.type("snapshot create " + guest.id() + " before");
         site.type("volume create filler 1GiB --datastore " + SMALL);
         Shell.run(
                 "sh",
                 "-c",
-                "for size in 1M 4K; do dd if=/dev/zero of=$0 bs=$size oflag=append,direct conv=notrunc; done; true",
+                "for size in 1M 4K; do dd if=/dev/zero of=$0 bs=$size oflag=append conv=notrunc,fsync; done; true",
                 fileOf("filler"));
         CompletableFuture<Void> writing = CompletableFuture.runAsync(guest::write);
-        site.client().patch(guest.path(), Map.of("priority", "lowest"));
         awaitAlarms(alarms);
         site.type("volume delete filler");
         writing.join();
