@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
@@ -29,8 +30,8 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Adds signed backups of deleted VMs to a repository, as copies of a real backup's manifest. Restic takes about a
- * second for each snapshot, so its files are written here, as its design document describes them.
+ * Adds signed backups to a repository, as copies of a real backup's manifest. Restic takes about a second for each
+ * snapshot, so its files are written here, as its design document describes them.
  */
 final class AgedRepository {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,6 +42,7 @@ final class AgedRepository {
     private final Path folder;
     private final String password;
     private final byte[] signingKey;
+    private final ObjectNode model;
     private final SecureRandom random = new SecureRandom();
 
     /** @param signingKey the site's, in hex */
@@ -48,17 +50,16 @@ final class AgedRepository {
         this.folder = folder;
         this.password = password;
         this.signingKey = HexFormat.of().parseHex(signingKey);
+        model = (ObjectNode) restic("snapshots --json --tag holdfast-vm").get(0);
+        model.remove(List.of("id", "short_id"));
     }
 
-    /** One backup for each of these times, each of another VM. */
-    void add(String policy, List<Long> takenMillis) {
+    /** One backup for each of these times. */
+    void add(String policy, Supplier<String> vmIds, List<Long> takenMillis) {
         try {
             JsonNode key = restic("cat masterkey");
-            ObjectNode model =
-                    (ObjectNode) restic("snapshots --json --tag holdfast-vm").get(0);
-            model.remove(List.of("id", "short_id"));
             for (long taken : takenMillis) {
-                byte[] file = sealed(key, JSON.writeValueAsBytes(copy(model, policy, taken)));
+                byte[] file = sealed(key, JSON.writeValueAsBytes(copy(policy, vmIds.get(), taken)));
                 Files.write(folder.resolve("snapshots").resolve(sha256(file)), file);
             }
         } catch (IOException | GeneralSecurityException e) {
@@ -72,18 +73,22 @@ final class AgedRepository {
                 .count();
     }
 
-    private JsonNode restic(String arguments) throws IOException {
-        return JSON.readTree(Shell.feed(
-                password,
-                List.of(
-                        "sh",
-                        "-c",
-                        "restic -q -r $0 --no-lock --no-cache $1 2>/dev/null",
-                        folder.toString(),
-                        arguments)));
+    private JsonNode restic(String arguments) {
+        try {
+            return JSON.readTree(Shell.feed(
+                    password,
+                    List.of(
+                            "sh",
+                            "-c",
+                            "restic -q -r $0 --no-lock --no-cache $1 2>/dev/null",
+                            folder.toString(),
+                            arguments)));
+        } catch (IOException e) {
+            throw new LabException("restic " + arguments + " has printed no JSON: " + e.getMessage(), e);
+        }
     }
 
-    private ObjectNode copy(ObjectNode model, String policy, long taken) throws GeneralSecurityException {
+    private ObjectNode copy(String policy, String vmId, long taken) throws GeneralSecurityException {
         Map<String, String> tags = new TreeMap<>();
         for (JsonNode tag : model.path("tags")) {
             String[] pair = tag.asText().split("=", 2);
@@ -91,11 +96,16 @@ final class AgedRepository {
         }
         tags.keySet().removeAll(List.of("signature", "rank"));
         tags.putAll(Map.of(
-                "backup", UUID.randomUUID().toString(),
-                "vm", UUID.randomUUID().toString(),
-                "name", "build-" + taken,
-                "policy", policy,
-                "taken", String.valueOf(taken)));
+                "backup",
+                UUID.randomUUID().toString(),
+                "vm",
+                vmId,
+                "name",
+                "build-" + taken,
+                "policy",
+                policy,
+                "taken",
+                String.valueOf(taken)));
         tags.put("signature", signature(tags));
         ObjectNode copy = model.deepCopy();
         ArrayNode words = copy.putArray("tags");

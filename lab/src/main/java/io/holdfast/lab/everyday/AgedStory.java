@@ -34,6 +34,9 @@ public final class AgedStory {
     private static final int RUNS_A_DAY = 100;
     private static final int BACKUPS_A_DAY = 20;
     private static final int EXPIRED_DAYS = 100;
+    /** Of the living VM. The alarm comes at this number. */
+    private static final int OWN_BACKUPS = 12_000;
+
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
     private static final String POLICY = "nightly";
 
@@ -45,6 +48,7 @@ public final class AgedStory {
         this.site = site;
         guest = site.startTestVm(Site.DATASTORES.getFirst());
         site.addRepository();
+        site.type("vm-backup create " + guest.id());
         repository = new AgedRepository(
                 site.folder().resolve("repository"),
                 WalkSite.REPOSITORY_PASSWORD,
@@ -81,6 +85,7 @@ public final class AgedStory {
                 Cluster.step(progress, "failover", _ -> story.failOver());
                 Cluster.step(progress, "restore", _ -> story.restore());
                 Cluster.step(progress, "prune", _ -> story.prune());
+                Cluster.step(progress, "the next backup", _ -> story.warnsOfTheLimit());
                 Cluster.step(progress, "logs", _ -> story.nobodyRanOutOfMemory());
             }
             return 0;
@@ -102,14 +107,20 @@ public final class AgedStory {
     }
 
     private String ageRepository() {
-        site.type("vm-backup create " + guest.id());
         long now = System.currentTimeMillis();
         repository.add(
                 POLICY,
+                () -> UUID.randomUUID().toString(),
                 LongStream.range(0, DAYS * BACKUPS_A_DAY)
                         .mapToObj(age -> now - age / BACKUPS_A_DAY * DAY_MILLIS - age % BACKUPS_A_DAY)
                         .toList());
-        return DAYS * BACKUPS_A_DAY + " backups of deleted VMs";
+        repository.add(
+                "",
+                guest::id,
+                LongStream.rangeClosed(1, OWN_BACKUPS)
+                        .mapToObj(age -> now - age * DAY_MILLIS / 7)
+                        .toList());
+        return DAYS * BACKUPS_A_DAY + " backups of deleted VMs, and " + OWN_BACKUPS + " of a living one";
     }
 
     private String failOver() {
@@ -131,7 +142,7 @@ public final class AgedStory {
 
     private String restore() {
         guest.stop();
-        site.type("vm-backup restore " + guest.id() + " --name restored");
+        site.type("vm-backup restore " + guest.read().name() + " --name restored");
         guest.copyNamed("restored").check();
         return "the restored guest finds its data";
     }
@@ -146,6 +157,16 @@ public final class AgedStory {
                 deleted == EXPIRED_DAYS * BACKUPS_A_DAY,
                 deleted + " snapshots are deleted, and " + EXPIRED_DAYS * BACKUPS_A_DAY + " have expired");
         return "just the " + deleted + " expired backups are deleted";
+    }
+
+    private String warnsOfTheLimit() {
+        site.type("vm-backup-policy set own --repository " + Site.REPOSITORY + " --tag allow-drill");
+        Waiting.until(
+                () -> site.client().get("/alarms").toString().contains("alarm-vm-backup-limit"),
+                500,
+                2 * site.patienceMillis(),
+                () -> "no alarm tells of the limit: " + site.client().get("/backup-jobs"));
+        return "an alarm says that the VM has nearly too many";
     }
 
     /** The lab starts a dead agent or manager again at once, so the steps before might not notice. */
