@@ -81,7 +81,7 @@ lab_packages() {
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;
   esac
   case " $* " in " bench sites "*"--installed"*) echo installation ;; esac
-  case " $* " in " bench setups "* | " run ceph-life "* | " run offline "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
+  case " $* " in " bench setups "* | " run ceph-life "* | " run offline "* | " run two-hosts "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
   case " $* " in *[\ =]"outlets "*) echo outlets ;; esac
   case " $* " in *" --storage ceph "* | *" --storage=ceph "* | *" --pairs "* | " run remedies "*) echo ceph ;; esac
   case " $* " in *" --storage san "* | *" --storage=san "*) echo storage ;; esac

@@ -23,6 +23,7 @@ export const datastoresEn = {
     "A running guest goes on, with one short pause. The list of volumes shows the progress; delete the new volume there to cancel. The copy then takes the name of the volume, and the old copy stays.",
   kind: "Kind",
   directory: "Shared directory",
+  local: "Local folder",
   san: "SAN (iSCSI or FC)",
   rawLuns: "Raw LUNs",
   kinds: {
@@ -30,6 +31,7 @@ export const datastoresEn = {
     san: "One large LUN of an array. Holdfast makes disks and snapshots in it.",
     ceph: "A pool of a Ceph cluster. Holdfast makes disks and snapshots in it.",
     directory: "A file system that you mount on every host. It holds disks, snapshots and ISOs.",
+    local: "A folder of the only host, for a trial. Its virtual machines are not protected.",
     iscsi: "One iSCSI LUN for each disk, which you make on the array. No snapshots, templates or ISOs.",
   },
   server: "Server",
@@ -78,6 +80,10 @@ export const datastoresEn = {
     unknown: "SMART: unknown",
   },
   inPlace: "Replicas in place",
+  witness: {
+    ok: "Two hosts store the data, and their witness responds.",
+    silent: "The witness does not respond. The loss of either host would stop the datastore.",
+  },
   stretch: {
     "both-sites": "Stretch mode: both sites hold the data.",
     "one-site": "Stretch mode: one site is lost, or still catching up.",
@@ -120,6 +126,7 @@ export const datastoresZh = {
     "虚拟机可继续运行，仅短暂暂停一次。可在卷列表中查看进度，删除新卷即可取消迁移。完成后新卷沿用原卷的名称，旧副本会保留。",
   kind: "类型",
   directory: "共享目录",
+  local: "本地目录",
   san: "SAN（iSCSI 或 FC）",
   rawLuns: "裸 LUN",
   kinds: {
@@ -127,6 +134,7 @@ export const datastoresZh = {
     san: "阵列上的一个大 LUN，由 Holdfast 在其中创建磁盘和快照。",
     ceph: "Ceph 集群的存储池，由 Holdfast 在其中创建磁盘和快照。",
     directory: "您在每台主机上挂载的文件系统，可存放磁盘、快照和 ISO。",
+    local: "唯一一台主机上的目录，用于试用。其上的虚拟机不受保护。",
     iscsi: "每块磁盘对应一个 iSCSI LUN，需在阵列上自行创建。不支持快照、模板和 ISO。",
   },
   server: "服务器",
@@ -175,6 +183,7 @@ export const datastoresZh = {
     unknown: "SMART：未知",
   },
   inPlace: "副本完整度",
+  witness: { ok: "数据由两台主机存放，见证节点响应正常。", silent: "见证节点无响应。任何一台主机故障都会使数据存储停止服务。" },
   stretch: { "both-sites": "延伸模式：两个站点都保存有数据。", "one-site": "延伸模式：一个站点已失联或仍在同步。" },
   recovery: "正在恢复，每秒 {{rate}}",
   chapUsername: "CHAP 用户",

@@ -37,6 +37,7 @@ function Replicas({ status, store }: { status: Status; store: string }) {
     <Flex vertical gap="small">
       <span>{words.t("datastores.replicas", { replicas: status.replicas, least: status.minReplicas })}</span>
       {status.stretch ? <span>{words.t(`datastores.stretch.${status.stretch}`)}</span> : null}
+      {status.witness ? <span>{words.t(`datastores.witness.${status.witness}`)}</span> : null}
       <Flex wrap gap="small">
         {hosts.map((host) => (
           <Card key={host} size="small" type="inner" title={host} style={{ minWidth: 160, maxWidth: 360 }}>

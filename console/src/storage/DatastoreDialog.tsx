@@ -40,6 +40,7 @@ const fieldsOf = {
   ceph: ["monitors", "pool", "cephUsername"],
   san: ["wwid"],
   directory: ["path"],
+  local: ["path"],
 } as const;
 
 const required = [{ required: true }];
@@ -61,6 +62,8 @@ export function place(typed: Typed) {
       return { iscsi: { portal: typed.portal, target: typed.target, leaseLun: typed.leaseLun, ...login(typed) } };
     case "directory":
       return { sharedPath: { path: typed.path } };
+    case "local":
+      return { sharedPath: { path: typed.path }, local: true };
   }
 }
 
@@ -153,6 +156,7 @@ export function Location({ kind, imported = false }: Pick<Typed, "kind"> & { imp
     ["san", words.t("datastores.san")],
     ["ceph", "Ceph"],
     ["directory", words.t("datastores.directory")],
+    ["local", words.t("datastores.local")],
     ["iscsi", words.t("datastores.rawLuns")],
   ] as const;
   return (

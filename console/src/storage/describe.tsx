@@ -8,8 +8,10 @@ import type { Light } from "../model/types";
 
 type Datastore = Schemas["Datastore"];
 
-export const kindOf = ({ nfs, iscsi, san, ceph }: Datastore, words: Words) =>
-  nfs ? "NFS" : iscsi ? words.t("datastores.rawLuns") : san ? "SAN" : ceph ? "Ceph" : words.t("datastores.directory");
+export function kindOf({ nfs, iscsi, san, ceph, local }: Datastore, words: Words) {
+  const folder = words.t(local ? "datastores.local" : "datastores.directory");
+  return nfs ? "NFS" : iscsi ? words.t("datastores.rawLuns") : san ? "SAN" : ceph ? "Ceph" : folder;
+}
 
 export const locationOf = ({ nfs, iscsi, san, ceph, sharedPath }: Datastore) =>
   nfs

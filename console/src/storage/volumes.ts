@@ -65,7 +65,11 @@ export function useDirectories() {
     queryFn: async () =>
       unwrap("datastores", await client.GET("/datastores"))
         .items.filter((store) => store.sharedPath || store.ceph || store.san)
-        .sort((one, other) => Number(!one.sharedPath) - Number(!other.sharedPath)),
+        .sort(
+          (one, other) =>
+            Number(one.local ?? false) - Number(other.local ?? false) ||
+            Number(!one.sharedPath) - Number(!other.sharedPath),
+        ),
     refetchInterval: 30_000,
   });
 }

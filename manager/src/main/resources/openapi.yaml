@@ -6378,6 +6378,7 @@ components:
             reservations: {type: boolean, description: The hosts reserve the LUN (SCSI-3)}
             thin: {type: boolean}
         sharedPath: {type: object, required: [path], properties: {path: {type: string}}}
+        local: {type: boolean, description: '`sharedPath` is a folder of one host, so its VMs are not protected'}
         nfs:
           type: object
           description: An export that the hosts mount by themselves. `sharedPath` says where
@@ -6439,6 +6440,7 @@ components:
         minReplicas: {type: integer, description: With fewer replicas the pool stands still}
         failureDomain: {type: string}
         stretch: {type: string, enum: [both-sites, one-site], description: Only in stretch mode. `one-site` lasts until the other has caught up}
+        witness: {type: string, enum: [ok, silent], description: Only where two hosts store the pool}
         degradedShare: {type: number, description: 'Share of missing replicas in the whole Ceph cluster, 0 to 1'}
         recoveryBytesPerSecond: {type: integer}
         osds:
@@ -6535,6 +6537,7 @@ components:
             reservations: {type: boolean, description: "The hosts reserve the LUN (SCSI-3), so that a failed one can be locked out. It can't be changed later."}
             thin: {type: boolean, description: 'A disk takes room as its guest writes. False: each disk and snapshot takes the whole size at once. Default: true'}
         sharedPath: {type: object, required: [path], properties: {path: {type: string}}}
+        local: {type: boolean, description: "`sharedPath` is a folder of the cluster's only host. Hosts that join later do not get it"}
         nfs:
           type: object
           description: An export that every host mounts by itself, with safe options

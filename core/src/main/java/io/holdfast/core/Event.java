@@ -14,6 +14,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Something that the manager learned, with the instant at which it did. */
 public sealed interface Event {
@@ -55,6 +56,10 @@ public sealed interface Event {
 
     /** Ceph has told whether a pool in stretch mode rests on one site. That lasts until the other has caught up. */
     record PoolRead(Now now, DatastoreId datastore, boolean siteLost) implements Event {}
+
+    /** Ceph has told which of a pool's two hosts alone has its current data; null: both have it. */
+    record CopiesRead(
+            Now now, DatastoreId datastore, @Nullable HostId only) implements Event {}
 
     /** The ids of all keys that VMs of this cluster need, and that this manager can't open now. */
     record KeysLocked(Now now, List<String> keys) implements Event {}

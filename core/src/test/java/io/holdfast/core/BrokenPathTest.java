@@ -32,6 +32,13 @@ class BrokenPathTest {
     }
 
     @Test
+    void twoHostsWithAWitnessAreNamedButNeitherIsWithdrawn() {
+        at(1, A, B);
+        assertThat(at(60, A, B)).isEqualTo(new Decision(List.of("a", "b"), Map.of()));
+        assertThat(at(65, A).pair()).as("b may be dead").isEmpty();
+    }
+
+    @Test
     void aDeadHostIsNoBrokenPath() {
         at(1, B, C_WITHOUT_A);
         assertThat(at(60, B, C_WITHOUT_A)).isEqualTo(NOTHING);

@@ -36,6 +36,19 @@ class PoolDisksTest {
         return pool(words).toHold().stream().map(PoolDisk::id).toList();
     }
 
+    private static List<Integer> heldWithTwoPerHost(String words) {
+        return new PoolDisks("fast", pool(words).disks(), 2, true)
+                .toHold().stream().map(PoolDisk::id).toList();
+    }
+
+    @Test
+    void twoReplicasInAHostAreRebuiltOnlyOnItsThirdDisk() {
+        assertThat(heldWithTwoPerHost("a:down a:70 b:70 b:70")).as("nowhere to rebuild").isEmpty();
+        assertThat(heldWithTwoPerHost("a:down a:down b:70 b:70")).isEmpty();
+        assertThat(heldWithTwoPerHost("a:down a:40 a:40 b:60 b:60")).isEmpty();
+        assertThat(heldWithTwoPerHost("a:down a:60 a:60 b:20 b:20")).containsExactly(0);
+    }
+
     @Test
     void aRebuildIsHeldOnlyIfItWouldFillOtherDisks() {
         assertThat(held("a:down a:52 b:52 b:52 c:52 c:52")).containsExactly(0);

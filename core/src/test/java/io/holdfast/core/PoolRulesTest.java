@@ -6,6 +6,7 @@ import io.holdfast.core.ceph.PoolFacts;
 import io.holdfast.core.ceph.PoolRules;
 import io.holdfast.core.ceph.StorageHosts;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
 import java.util.List;
@@ -37,6 +38,38 @@ class PoolRulesTest {
         }
     }
 
+    private static List<Message> small(int replicas, int least, int hosts, int disks, boolean witnessed) {
+        return breaches(
+                new PoolFacts(replicas, least, "osd", 0, List.of(), null, new PoolFacts.Small(hosts, disks, witnessed)),
+                LeaseProfile.STANDARD);
+    }
+
+    @Test
+    void oneOrTwoHostsKeepEachWriteOnTwoDisks() {
+        assertThat(small(2, 2, 1, 2, false)).isEmpty();
+        assertThat(small(4, 2, 2, 2, true)).isEmpty();
+        assertThat(List.of(
+                        small(2, 1, 1, 2, false),
+                        small(4, 1, 2, 2, true),
+                        small(4, 3, 2, 2, true),
+                        small(2, 2, 2, 2, true),
+                        small(4, 2, 2, 1, true),
+                        small(4, 2, 2, 2, false),
+                        small(6, 2, 3, 2, true)))
+                .containsOnly(List.of(Message.ALARM_CEPH_SMALL));
+    }
+
+    @Test
+    void theOnlyStorageHostLeavesOnlyWithoutGuestsOfItsPool() {
+        World world = new World(2).withVms(1);
+        DatastoreId pool = world.state.datastores().keySet().iterator().next();
+        var used = new StorageHosts(Set.of(World.host(1)), true, null, pool);
+        assertThat(used.canSpare(world.state, World.host(1))).isFalse();
+        assertThat(used.canSpare(world.state, World.host(2))).isTrue();
+        assertThat(used.canSpare(new World(1).withVms(1).state, World.host(1))).isTrue();
+        assertThat(used.canSpare(new World(2).state, World.host(1))).isTrue();
+    }
+
     @Test
     void hostsBehindOneAddressAreAnAlarm() {
         assertThat(breaches(pool(3, 2, "host", "10.0.0.1"), LeaseProfile.ARRAY))
@@ -46,8 +79,8 @@ class PoolRulesTest {
     @Test
     void storageHostsLeaveOneAtATimeAndOnlyWithAllReplicas() {
         World world = new World(4).withVms(1);
-        var whole = new StorageHosts(Set.of(World.host(1), World.host(2), World.host(3)), true, null);
-        var degraded = new StorageHosts(whole.serving(), false, null);
+        var whole = new StorageHosts(Set.of(World.host(1), World.host(2), World.host(3)), true, null, null);
+        var degraded = new StorageHosts(whole.serving(), false, null, null);
         assertThat(degraded.canSpare(world.state, World.host(1))).isFalse();
         assertThat(degraded.canSpare(world.state, World.host(4))).isTrue();
 

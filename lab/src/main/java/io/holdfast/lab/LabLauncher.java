@@ -150,7 +150,7 @@ public final class LabLauncher {
         @Option(
                 names = "--setup",
                 paramLabel = "NAME",
-                description = "nfs, ceph or san: three installed Debian 13 servers, as the manual sets them up")
+                description = "nfs, ceph, san or two: installed Debian 13 servers, as the manual sets them up")
         @Nullable
         String setup;
 

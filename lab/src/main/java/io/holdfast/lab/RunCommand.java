@@ -17,6 +17,7 @@ import io.holdfast.lab.management.NodesStory;
 import io.holdfast.lab.planes.PlanesBench;
 import io.holdfast.lab.setups.CephLifeStory;
 import io.holdfast.lab.setups.OfflineStory;
+import io.holdfast.lab.setups.TwoHostsStory;
 import picocli.CommandLine.Command;
 
 /** {@code ./holdfast lab run}. */
@@ -36,6 +37,7 @@ import picocli.CommandLine.Command;
             RemediesStory.Run.class,
             AgedStory.Run.class,
             CephLifeStory.class,
+            TwoHostsStory.class,
             OfflineStory.class,
             HealingStory.class,
             KvmStory.class,

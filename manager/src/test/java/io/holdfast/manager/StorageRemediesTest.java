@@ -28,6 +28,8 @@ class StorageRemediesTest extends BackupRoutesRig {
             Map.entry(
                     "StorageRemediesTest",
                     "snapshot-plan tpm-unsaved definitions-stale ceph-health ceph-unknown ceph-path ceph-withdrawn ceph-key"),
+            Map.entry("TwoHostsStory", "ceph-witness ceph-only-copy ceph-old-data"),
+            Map.entry("SmallClusterRoutesTest", "ceph-small"),
             Map.entry("SanVolumeTrials", "guest-no-room"),
             Map.entry("DatastoreCopyTest", "datastore-copies"),
             Map.entry("CephLifeStory", "ceph-disk-failed ceph-rebuild-held"),

@@ -95,7 +95,7 @@ public final class History {
                 inventory.vms().values().stream().mapToLong(Vm::memoryBytes).sum();
         long little = Math.max(4 * GIB, guests / options.hosts() + dice.between(1, 4) * GIB);
         settings =
-                roomy.with(dice.percent(50) ? little : roomy.memoryPerHost(), options.hosts() >= 3 && dice.percent(30));
+                roomy.with(dice.percent(50) ? little : roomy.memoryPerHost(), options.hosts() >= 2 && dice.percent(30));
     }
 
     /** The schedule that a seed makes. */

@@ -43,6 +43,10 @@ final class CephCluster {
         return name;
     }
 
+    Environment environment() {
+        return environment;
+    }
+
     /** It is in stretch mode, or is being built so. */
     boolean stretched() {
         return stretched;
@@ -74,10 +78,15 @@ final class CephCluster {
         return host;
     }
 
+    boolean owns(CephHost host) {
+        return host.found("member").equals(name + " " + host.name())
+                && host.found("fsid").equals(seed().found("fsid"));
+    }
+
     void refuseForeign(CephHost host) {
-        if (!host.found("member").isEmpty()
-                && !(host.found("member").equals(name + " " + host.name())
-                        && host.found("fsid").equals(seed().found("fsid")))) {
+        if (host.found("member").equals(name + " " + CephWitness.NAME) && !owns(host)) {
+            plan.refuse("ceph.hostIsWitness", host.name(), name);
+        } else if (!host.found("member").isEmpty() && !owns(host)) {
             plan.refuse("ceph.foreign", host.name());
         }
     }
@@ -165,9 +174,12 @@ final class CephCluster {
         }
     }
 
-    /** Starts monitors until there are three. */
+    /** Starts monitors until three hosts have one. */
     private void completeMonitors(Progress.Step step) throws IOException {
         Set<String> named = new TreeSet<>(monitors(monitorMap()).keySet());
+        if (!hosts.containsKey(CephWitness.NAME)) {
+            named.remove(CephWitness.NAME);
+        }
         for (CephHost host : hosts.values()) {
             if (named.contains(host.name()) || named.size() < REPLICAS) {
                 step.detail(host.name());

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,6 +22,8 @@ public final class CephCreate {
             "%nIt reaches the hosts by ssh as root. After an interruption, type the same command again.";
 
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])";
+
+    static final String ADDRESS = "(" + OCTET + "\\.){3}" + OCTET;
 
     @Parameters(index = "0", paramLabel = "KIND", description = "ceph")
     String kind = "";
@@ -42,6 +45,9 @@ public final class CephCreate {
     String tiebreaker = "";
 
     @Mixin
+    CephWitness witness = new CephWitness();
+
+    @Mixin
     CephDisks disks = new CephDisks();
 
     @Mixin
@@ -56,8 +62,13 @@ public final class CephCreate {
         CephCluster ceph = new CephCluster(session, root::environment, plan, name);
         disks.check(views, clusterId, ceph, plan);
         CephHost seed = ceph.seed();
-        boolean added = isAdded(session, seed, plan);
+        Optional<Api.Datastore> existing = existing(session, seed, plan);
+        boolean added = existing.isPresent();
         checkMode(session, ceph, plan, added);
+        CephShape shape = added && !plan.refused()
+                ? CephShape.of(ceph, session.api().read(ApiClient.path("datastores", name), Api.Datastore::new))
+                : CephShape.of(ceph, List.of(), views.size() < CephCluster.REPLICAS);
+        shape.check(plan, witness.address);
         String chosen = network(seed, views.getFirst(), plan);
         String address = seed.addressIn(chosen).replaceFirst("/.*", "");
         plan.add(
@@ -72,13 +83,17 @@ public final class CephCreate {
                     CephStretch.TIEBREAKER, "", "", RootShell.at(root::environment, tiebreaker), List.of());
             CephStretch.planTiebreaker(ceph, plan, machine, tiebreaker, chosen);
         }
+        witness.plan(session, ceph, plan, chosen);
         plan.add(_ -> seed.call("tune"), "ceph.step.tune");
         CephDisks.planDisks(ceph, plan);
+        shape.planReplicas(plan);
         if (!added) {
             plan.add(
                     _ -> addDatastore(session, ceph, clusterId),
                     ceph.stretched() ? "ceph.step.stretch" : "ceph.step.pool",
                     name);
+        } else if (shape.wasSmall()) {
+            plan.add(step -> ceph.updateDatastore(existing.orElseThrow(), step), "ceph.step.update", name);
         }
         return plan.offer(consent, name);
     }
@@ -112,7 +127,7 @@ public final class CephCreate {
     }
 
     private void checkOptions(Holdfast root) {
-        if (!tiebreaker.isEmpty() && !tiebreaker.matches("(" + OCTET + "\\.){3}" + OCTET)) {
+        if (!tiebreaker.isEmpty() && !tiebreaker.matches(ADDRESS)) {
             throw root.wrong("--tiebreaker is '" + tiebreaker + "', but must be an IPv4 address");
         }
         if (!kind.equals("ceph")) {
@@ -121,16 +136,17 @@ public final class CephCreate {
         if (!name.matches(CephCluster.NAME)) {
             throw root.wrong("the name is '" + name + "', but must consist of ASCII letters, digits and - _ .");
         }
-        if (Set.copyOf(disks.hosts).size() < CephCluster.REPLICAS) {
-            throw root.wrong("three replicas need three different hosts in --hosts");
+        witness.checkOption(root);
+        if (Set.copyOf(disks.hosts).size() == 2 && witness.address.isEmpty()) {
+            throw root.wrong("two hosts need --witness; or name one host, or three different hosts, in --hosts");
         }
-        if (!network.isEmpty() && !network.matches("(" + OCTET + "\\.){3}" + OCTET + "/([89]|[12][0-9])")) {
+        if (!network.isEmpty() && !network.matches(ADDRESS + "/([89]|[12][0-9])")) {
             throw root.wrong("--network is '" + network + "', but must be an IPv4 network such as 10.0.2.0/24");
         }
     }
 
     /** An earlier try has come to its end. Another datastore of that name is refused. */
-    private boolean isAdded(Session session, CephHost seed, CephPlan plan) {
+    private Optional<Api.Datastore> existing(Session session, CephHost seed, CephPlan plan) {
         for (Api.Datastore datastore :
                 session.api().read("/datastores", Api.ListDatastoresAnswer::new).items()) {
             if (datastore.name().equals(name)) {
@@ -138,10 +154,10 @@ public final class CephCreate {
                         || !seed.found("fsid").equals(datastore.ceph().fsid())) {
                     plan.refuse("ceph.nameTaken", name);
                 }
-                return true;
+                return Optional.of(datastore);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     private String network(CephHost seed, Api.Host firstHost, CephPlan plan) throws IOException {

@@ -15,18 +15,20 @@ import picocli.CommandLine.Option;
 
 /** The hosts and disks that a person gives to Ceph: the options, their checks, and the steps that add them. */
 final class CephDisks {
-    @Option(names = "--hosts", required = true, split = ",", paramLabel = "HOST", description = "Hosts that give disks")
+    @Option(names = "--hosts", split = ",", paramLabel = "HOST", description = "Hosts that give disks")
     List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--disk",
-            required = true,
             paramLabel = "[HOST:]DEVICE",
             description = "An empty disk of every named host, or of one; repeat it for more disks")
     List<String> disks = new ArrayList<>();
 
     /** The manager's view of each named host. */
     List<Api.Host> views(Holdfast root, Session session) {
+        if (hosts.isEmpty() || disks.isEmpty()) {
+            throw root.wrong("name the hosts with --hosts, and their disks with --disk");
+        }
         for (String disk : disks) {
             if (!disk.matches("([^/]+:)?/dev/[!-~]+")
                     || !(disk.startsWith("/") || hosts.contains(disk.substring(0, disk.indexOf(":/"))))) {

@@ -16,6 +16,9 @@ public final class CephExpand {
     String name = "";
 
     @Mixin
+    CephWitness witness = new CephWitness();
+
+    @Mixin
     CephDisks disks = new CephDisks();
 
     @Mixin
@@ -24,7 +27,9 @@ public final class CephExpand {
     public int run(Holdfast root) throws IOException {
         Session session = root.session();
         CephPlan plan = new CephPlan(session);
-        List<Api.Host> views = disks.views(root, session);
+        witness.checkOption(root);
+        boolean onlyWitness = !witness.address.isEmpty() && disks.hosts.isEmpty() && disks.disks.isEmpty();
+        List<Api.Host> views = onlyWitness ? List.of() : disks.views(root, session);
         Api.Datastore datastore = session.api().read(ApiClient.path("datastores", name), Api.Datastore::new);
         CephCluster ceph = new CephCluster(session, root::environment, plan, datastore.name());
         ceph.lookAtMembers(datastore);
@@ -33,8 +38,12 @@ public final class CephExpand {
             if (ceph.stretched()) {
                 CephStretch.checkPlaces(ceph, plan);
             }
+            CephShape shape = CephShape.of(ceph, datastore);
+            shape.check(plan, witness.address);
             CephDisks.planHosts(ceph, plan, ceph.seed().found("network"));
+            witness.plan(session, ceph, plan, ceph.seed().found("network"));
             CephDisks.planDisks(ceph, plan);
+            shape.planReplicas(plan);
             plan.add(step -> ceph.updateDatastore(datastore, step), "ceph.step.update", name);
         }
         return plan.offer(consent, name);

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,8 +58,10 @@ public final class CephShrink {
             }
             if (ceph.stretched()) {
                 checkSites(ceph, all, plan);
+            } else if (CephShape.isSmall(datastore)) {
+                checkHosts(all, plan);
             } else {
-                checkRest(all, CephCluster.REPLICAS, plan);
+                checkRest(all, CephCluster.REPLICAS, Osd::host, "ceph.tooFew", plan);
             }
             planDisks(ceph, plan, leaving);
             if (!host.isEmpty()) {
@@ -116,18 +119,30 @@ public final class CephShrink {
                 .filter(each -> !each.site().isEmpty())
                 .collect(Collectors.groupingBy(Osd::site))
                 .values()
-                .forEach(site -> checkRest(site, CephStretch.PER_SITE, plan));
+                .forEach(site -> checkRest(site, CephStretch.PER_SITE, Osd::host, "ceph.tooFewAtSite", plan));
     }
 
-    /** A host holds at most one replica of everything, so its room counts only up to that. */
-    private void checkRest(List<Osd> all, int replicas, CephPlan plan) {
+    private void checkHosts(List<Osd> all, CephPlan plan) {
+        if (!host.isEmpty()) {
+            plan.refuse("ceph.smallStays", name);
+            return;
+        }
+        for (Osd leaver : all.stream().filter(this::leaves).filter(each -> !each.host().isEmpty()).toList()) {
+            List<Osd> beside =
+                    all.stream().filter(each -> each.host().equals(leaver.host())).toList();
+            checkRest(beside, CephShape.PER_HOST, Osd::id, "ceph.tooFewDisks", plan);
+        }
+    }
+
+    /** @param domain what holds at most one replica of everything, so that its room counts only up to that */
+    private void checkRest(List<Osd> all, int replicas, Function<Osd, String> domain, String tooFew, CephPlan plan) {
         Collection<Long> rooms = all.stream()
                 .filter(each -> !leaves(each) && each.takesData())
-                .collect(Collectors.groupingBy(Osd::host, Collectors.summingLong(Osd::roomKib)))
+                .collect(Collectors.groupingBy(domain, Collectors.summingLong(Osd::roomKib)))
                 .values();
         long replica = all.stream().mapToLong(Osd::usedKib).sum() / replicas;
         if (rooms.size() < replicas) {
-            plan.refuse(replicas == CephStretch.PER_SITE ? "ceph.tooFewAtSite" : "ceph.tooFew", name);
+            plan.refuse(tooFew, name);
         } else if (all.stream().anyMatch(each -> each.takesData() && each.roomKib() == 0)) {
             plan.refuse("ceph.uncounted");
         } else if (!PoolDisks.fit(rooms, replica, replicas)) {

@@ -5,6 +5,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Environment;
 import io.holdfast.cli.client.Json;
+import io.holdfast.cli.client.RootShell;
 import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Progress;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -26,6 +28,7 @@ public final class CephUpgrade {
 
     private final Session session;
     private final CephCluster ceph;
+    private final boolean onOneHost;
 
     private record Restart(CephHost host, String kind, String names) {
         Map<String, String> call(String function) throws IOException {
@@ -33,7 +36,8 @@ public final class CephUpgrade {
         }
     }
 
-    private CephUpgrade(Session session, CephCluster ceph) {
+    private CephUpgrade(Session session, CephCluster ceph, boolean onOneHost) {
+        this.onOneHost = onOneHost;
         this.session = session;
         this.ceph = ceph;
     }
@@ -54,7 +58,7 @@ public final class CephUpgrade {
                 }
                 ceph.lookAtMembers(datastore);
                 if (!plan.refused()) {
-                    all.add(new CephUpgrade(session, ceph));
+                    all.add(new CephUpgrade(session, ceph, CephShape.isSmall(datastore) && datastore.cephStatus().replicas() == CephShape.PER_HOST));
                 }
             }
         }
@@ -63,6 +67,18 @@ public final class CephUpgrade {
 
     private static Api.Datastore read(Session session, String name) {
         return session.api().read(ApiClient.path("datastores", name), Api.Datastore::new);
+    }
+
+    /** Empty: this Ceph has none. */
+    public Optional<RootShell> witness() throws IOException {
+        return CephWitness.shell(ceph);
+    }
+
+    /** @throws IOException Ceph does not have all its monitors and disks, or a host is in maintenance mode */
+    public void awaitSpareWitness(Progress.Step step) throws IOException {
+        if (!awaitSpare(new Restart(CephWitness.look(witness().orElseThrow()), "mon", CephWitness.NAME), step)) {
+            throw new IOException(session.words().of("ceph.notWhole", ceph.name()));
+        }
     }
 
     /** What is due with the packages that are installed now. */
@@ -100,7 +116,11 @@ public final class CephUpgrade {
 
     private List<Restart> due() throws IOException {
         List<Restart> due = new ArrayList<>();
-        for (CephHost host : ceph.hosts().values()) {
+        List<CephHost> machines = new ArrayList<>(ceph.hosts().values());
+        if (witness().orElse(null) instanceof RootShell shell) {
+            machines.add(CephWitness.look(shell));
+        }
+        for (CephHost host : machines) {
             host.call("daemons").forEach((kind, names) -> {
                 if (KINDS.contains(kind) && !names.isEmpty()) {
                     due.add(new Restart(host, kind, names));
@@ -113,6 +133,9 @@ public final class CephUpgrade {
 
     /** Only a rebuild is waited for. A host in maintenance mode may be switched off at any moment. */
     private boolean awaitSpare(Restart restart, Progress.Step step) throws IOException {
+        if (onOneHost) {
+            return allUp(ceph.osdMap()); // One host can spare nothing, so its guests wait.
+        }
         return allUp(ceph.osdMap())
                 && Waiting.atMost(SPARE_LIMIT)
                         .until(

@@ -369,6 +369,7 @@ public final class DatastoreCommands implements Runnable {
                 .add("cephHealth", View.code(session, status.health()))
                 .add("cephReasons", String.join("; ", status.reasons()))
                 .add("replicas", String.valueOf(status.replicas()))
+                .add("cephWitness", status.hasWitness() ? session.words().code(status.witness()) : "")
                 .add("replicasMissing", (int) Math.ceil(100 * status.degradedShare()) + " %")
                 .add("recoveryRate", View.size(status.recoveryBytesPerSecond()))
                 .print();
@@ -413,7 +414,7 @@ public final class DatastoreCommands implements Runnable {
         Api.Datastore.Iscsi iscsi = datastore.iscsi();
         return iscsi.exists()
                 ? "iscsi " + iscsi.portal() + "/" + iscsi.target()
-                : datastore.sharedPath().path();
+                : (datastore.local() ? "local " : "") + datastore.sharedPath().path();
     }
 
     private static Cell reach(Session session, List<Api.Datastore.HostsItem> hosts) {

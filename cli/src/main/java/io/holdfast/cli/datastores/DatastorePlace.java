@@ -49,6 +49,9 @@ final class DatastorePlace {
     @Nullable
     String path;
 
+    @Option(names = "--local", description = "With --path: a folder of the only host. Its VMs are not protected")
+    boolean local;
+
     @Option(
             names = "--nfs",
             paramLabel = "SERVER:/EXPORT",
@@ -96,6 +99,9 @@ final class DatastorePlace {
         if (nfsVersion != null && nfs == null) {
             throw root.wrong("--nfs-version needs --nfs");
         }
+        if (local && path == null) {
+            throw root.wrong("--local needs --path");
+        }
         if (thick && san == null) {
             throw root.wrong("--thick needs --san");
         }
@@ -109,7 +115,7 @@ final class DatastorePlace {
             body.ceph(pool);
         }
         if (path != null) {
-            body.sharedPath(new Api.NewDatastore.SharedPath().path(path));
+            body.sharedPath(new Api.NewDatastore.SharedPath().path(path)).local(Given.flag(local));
         } else if (nfs != null) {
             body.nfs(nfs(root, nfs, nfsVersion));
         } else if (san != null) {

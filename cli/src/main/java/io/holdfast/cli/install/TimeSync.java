@@ -88,6 +88,14 @@ public record TimeSync(Session session, Environment environment) {
                 management.mode().equals("pair") ? management.nodes() : List.<Api.ManagementNode>of()) {
             servers.put(ip(node.address()), node.name());
         }
+        if (management.mode().equals("pair")) {
+            // The witness of two hosts has a monitor of Ceph, and is the third source.
+            Api.ArbiterState arbiter = session.api().read("/management/arbiter", Api.ArbiterState::new);
+            String machine = arbiter.kind().equals("host") ? "" : arbiter.address();
+            if (!machine.isEmpty() && RootShell.at(environment, machine).holds("command -v holdfast-packages")) {
+                servers.put(ip(machine), machine);
+            }
+        }
         for (Api.Host host : NameOrder.byName(
                 session.api().read("/hosts", Api.ListHostsAnswer::new).items(), Api.Host::name)) {
             servers.put(ip(host.address()), host.name());

@@ -51,6 +51,7 @@ public final class HaCommands implements Runnable {
                 "",
                 "Three hosts need nothing but --vip: a second one manages, too, and the third one gets the arbiter. The second",
                 "one is reached by ssh as root. Example: ha enable --vip 10.0.0.10/24",
+                "Two hosts need --witness too: holdfast help small-clusters",
                 "",
                 "With other machines, first type on the second one:     holdfast-supervisor join --address ITS-ADDRESS",
                 "The arbiter (16 MB) goes to a hypervisor host by its name, whose agent runs it; or to a third machine",
@@ -85,6 +86,12 @@ public final class HaCommands implements Runnable {
                     @Nullable
                     String arbiterCode,
             @Option(
+                            names = "--witness",
+                            paramLabel = "ADDRESS",
+                            description = "For two hosts: the small machine that gets the arbiter, by ssh as root")
+                    @Nullable
+                    String witness,
+            @Option(
                             names = "--gateway",
                             paramLabel = "ADDRESS",
                             description = "Tried as evidence of a node's own isolation; the default route's")
@@ -94,6 +101,15 @@ public final class HaCommands implements Runnable {
                     boolean preview)
             throws IOException {
         Session session = root.session();
+        if (witness != null) {
+            if (peer != null || code != null || arbiter != null || arbiterCode != null || preview) {
+                throw root.wrong("--witness goes only with --vip and --gateway");
+            }
+            if (!witness.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}")) {
+                throw root.wrong("--witness is '" + witness + "', but must be an IPv4 address");
+            }
+            return ofHosts(session, root::environment, PairOffer.withWitness(session, witness), vip, gateway);
+        }
         if (peer == null && code == null && arbiter == null && !preview) {
             return ofHosts(session, root::environment, PairOffer.asked(session), vip, gateway);
         }

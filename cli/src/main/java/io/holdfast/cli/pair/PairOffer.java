@@ -21,9 +21,32 @@ import java.util.function.Predicate;
  * @param peer the host that may manage, too
  * @param address of that host
  * @param arbiter the host that gets the arbiter
+ * @param witness the arbiter is the address of a machine that is no host
  */
-public record PairOffer(String manager, String peer, String address, String arbiter) {
+public record PairOffer(String manager, String peer, String address, String arbiter, boolean witness) {
     private static final int SERVERS = 3;
+
+    public PairOffer(String manager, String peer, String address, String arbiter) {
+        this(manager, peer, address, arbiter, false);
+    }
+
+    /** @throws IOException this server is no host, there is no second one, or the address is that of a host */
+    static PairOffer withWitness(Session session, String witness) throws IOException {
+        List<Api.Host> connected = connected(session.api());
+        if (!session.api().read("/management/ha", Api.HaStatus::new).mode().equals("pair")
+                && connected.stream().noneMatch(host -> host.address().equals(witness))) {
+            for (Api.Host manager : connected) {
+                for (Api.Host peer : connected) {
+                    if (here(manager.address())
+                            && !here(peer.address())
+                            && peer.architecture().equals(manager.architecture())) {
+                        return new PairOffer(manager.name(), peer.name(), peer.address(), witness, true);
+                    }
+                }
+            }
+        }
+        throw new IOException(session.words().of("ha.noWitnessOffer"));
+    }
 
     /**
      * Empty: there are too few hosts, none has the architecture of the one that manages, or a machine without an agent

@@ -5,6 +5,7 @@ import io.holdfast.cli.client.Environment;
 import io.holdfast.cli.client.RootShell;
 import io.holdfast.cli.command.Session;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Makes two hosts ready to manage as a pair: the packages that this needs, and on the second one the process that waits
@@ -33,7 +34,7 @@ final class PairPreparation {
             systemctl stop holdfast-pair.service 2>/dev/null || true
             install -m 600 /dev/null $said
             systemd-run --quiet --collect --unit=holdfast-pair --property=StandardOutput=append:$said --property=StandardError=append:$said \\
-              /usr/bin/holdfast-supervisor join --address @ADDRESS@ </dev/null
+              /usr/bin/holdfast-supervisor join @ROLE@ --address @ADDRESS@ </dev/null
             for _ in $(seq 120); do
               if grep -oE '[0-9a-f]{16}-[0-9a-f]{32}' $said; then exit 0; fi
               sleep 0.5
@@ -63,12 +64,27 @@ final class PairPreparation {
         String peer = offer.peer();
         String address = offer.address();
         RootShell there = shell(session, environment, "ha.noSsh", peer, address);
+        if (offer.witness()
+                && !shell(session, environment, "ha.noSshToWitness", offer.arbiter(), offer.arbiter())
+                        .holds("command -v holdfast-supervisor && command -v garbd")) {
+            throw new IOException(session.words().of("ha.witnessPackages", offer.arbiter()));
+        }
         say(session, "ha.packages", offer.manager());
         RootShell.here(environment).run(PACKAGES);
         say(session, "ha.packages", peer);
         there.run(PACKAGES);
-        String code = there.run(JOIN.replace("@ADDRESS@", address)).strip();
-        return new Api.EnableHaRequest().peer(address).code(code).arbiter(offer.arbiter());
+        return new Api.EnableHaRequest()
+                .peer(address)
+                .code(join(environment, address, ""))
+                .arbiter(offer.arbiter())
+                .arbiterCode(offer.witness() ? join(environment, offer.arbiter(), "--arbiter") : null);
+    }
+
+    /** Gives the code. ssh may print a warning before it. */
+    private static String join(Environment environment, String address, String role) throws IOException {
+        return RootShell.at(environment, address)
+                .run(JOIN.replace("@ADDRESS@", address).replace("@ROLE@", role))
+                .replaceFirst("(?s).*\n", "");
     }
 
     private static RootShell shell(
@@ -92,9 +108,11 @@ final class PairPreparation {
         return there.run(SPARE.replace("@ADDRESS@", address)).strip();
     }
 
-    /** The second host waits no longer. */
+    /** The other machines wait no longer. */
     static void end(Environment environment, PairOffer offer) throws IOException {
-        RootShell.at(environment, offer.address()).run("systemctl stop holdfast-pair.service || true");
+        for (String address : offer.witness() ? List.of(offer.address(), offer.arbiter()) : List.of(offer.address())) {
+            RootShell.at(environment, address).run("systemctl stop holdfast-pair.service || true");
+        }
     }
 
     private static void say(Session session, String key, String host) {

@@ -26,6 +26,14 @@ record PairGuard(Session session) {
         }
     }
 
+    /** Only waits until the database has all its votes. */
+    void awaitVotes(Progress.Step step) throws IOException {
+        if (look().mode().equals("pair")) {
+            step.detail(session.words().of("upgrade.pairWait"));
+            await(_ -> true);
+        }
+    }
+
     private Api.ManagementStatus await(Predicate<Api.ManagementStatus> also) throws IOException {
         Predicate<Api.ManagementStatus> good = also.and(PairGuard::isWhole);
         Api.ManagementStatus status = Waiting.atMost(LIMIT).until(this::look, good);

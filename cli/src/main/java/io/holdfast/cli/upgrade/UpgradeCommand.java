@@ -187,6 +187,7 @@ public final class UpgradeCommand implements Callable<Integer> {
             }
             for (CephUpgrade ceph : CephUpgrade.all(session, root::environment)) {
                 announce("upgrade.task.ceph");
+                new WitnessUpgrade(session, packages, DebianPackages.in(folder)).run(ceph, progress);
                 if (!ceph.run(progress, finishCeph)) {
                     return ExitCode.NOT_WELL;
                 }
@@ -293,6 +294,9 @@ public final class UpgradeCommand implements Callable<Integer> {
         debian.preview().forEach(line -> session.terminal().line("  " + line));
         for (CephUpgrade ceph :
                 refusals.isEmpty() ? CephUpgrade.all(session, root::environment) : List.<CephUpgrade>of()) {
+            if (ceph.witness().isPresent()) {
+                session.terminal().line("  " + words.of("upgrade.witness"));
+            }
             ceph.preview().forEach(line -> session.terminal().line("  " + line));
         }
         new Restarts(session).lines().forEach(line -> session.terminal().line("  " + line));
@@ -326,7 +330,8 @@ public final class UpgradeCommand implements Callable<Integer> {
         try {
             for (Api.ReadinessCheck check :
                     session.api().read("/readiness", Api.Readiness::new).checks()) {
-                boolean matters = WELL.contains(check.topic());
+                // No other host can read the lease of a single server.
+                boolean matters = WELL.contains(check.topic()) && !(check.code().equals("lease-unread") && isAlone(session));
                 if (check.state().equals("problem") && matters) {
                     result.add((check.hasHost() ? check.host() : check.cluster()).name() + ": "
                             + session.words().text(check.text()));
@@ -339,6 +344,11 @@ public final class UpgradeCommand implements Callable<Integer> {
             }
         }
         return result;
+    }
+
+    private static boolean isAlone(Session session) {
+        return session.api().read("/hosts", Api.ListHostsAnswer::new).items().size()
+                == 1;
     }
 
     private void manager(Session session, UpgradePackages packages, Progress.Step step) throws IOException {

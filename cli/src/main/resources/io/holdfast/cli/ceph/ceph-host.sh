@@ -80,6 +80,7 @@ survey() { # DISK...
     [ -n "$(find $lib/mon $lib/osd $lib/*-*-*-*-* -mindepth 1 -maxdepth 1 2>/dev/null)" ]; then
     say member foreign
   fi
+  say adapters "$(cat /sys/class/net/*/address 2>/dev/null)"
   for disk; do
     ask "$disk" disk_state "$disk"
     [ ! -b "$disk" ] || ask "$disk#uuid" uuid_on "$disk"
@@ -347,7 +348,7 @@ add_disk() { # DISK [NUMBER]. It looks again, because a person may have thought 
 }
 
 make_pool() {
-  # Ceph's defaults are three replicas on different hosts, and min_size 2. The manager checks that.
+  # It gets the defaults: Ceph's three replicas on different hosts, or those of keep_replicas. The manager checks that.
   # Ceph 18 would begin with one placement group, and split it under the first guests.
   ceph osd pool create $pool 32
   timeout 300 rbd pool init $pool
@@ -355,6 +356,73 @@ make_pool() {
   timeout 300 rados -p $pool ls >/dev/null
   ask key ceph auth get-or-create-key client.holdfast osd "profile rbd pool=$pool" \
     mon "profile rbd, allow r, allow command 'osd blocklist'"
+}
+
+# No command makes a rule with two choices.
+add_rule() { # NAME FIRST SECOND
+  map=$(mktemp -d)
+  version=$(ceph osd getcrushmap -o "$map/old" 2>&1 | grep -xE '[0-9]+')
+  crushtool -d "$map/old" -o "$map/text"
+  if ! grep -q "^rule $1 " "$map/text"; then
+    id=$(awk '$1 == "id" && $2 >= free { free = $2 + 1 } END { print free }' free=0 "$map/text")
+    # Ceph 16 demands these limits, and later releases have dropped them.
+    limits=$(grep -m2 -E '^[[:space:]](min|max)_size ' "$map/text" || true)
+    cat >>"$map/text" <<X
+rule $1 {
+id $id
+type replicated
+$limits
+step take default
+step $2
+step $3
+step emit
+}
+X
+    crushtool -c "$map/text" -o "$map/new"
+    ceph osd setcrushmap -i "$map/new" "$version"
+  fi
+  rm -r "$map"
+}
+
+# ---- One or two hosts
+
+# For every pool, also Ceph's own and later ones. A new size resets min_size to its default, so that goes first.
+keep_replicas() { # SIZE RULE
+  id=$(ceph osd crush rule dump "$2" | sed -n 's/.*"rule_id": \([0-9]*\).*/\1/p')
+  ceph config set global osd_pool_default_min_size 2
+  ceph config set global osd_pool_default_size "$1"
+  ceph config set global osd_pool_default_crush_rule "$id"
+  pools=$(ceph osd pool ls)
+  # The rule of our pool changes last, because it tells a second try that all is done.
+  for each in $(echo "$pools" | sort); do
+    ceph osd pool set "$each" size "$1"
+    ceph osd pool set "$each" min_size 2
+    ceph osd pool set "$each" crush_rule "$2"
+  done
+}
+
+keep_two_per_host() { # SIZE
+  add_rule two_per_host 'choose firstn 0 type host' 'choose firstn 2 type osd'
+  keep_replicas "$1" two_per_host
+}
+
+witness_address() { say witness "$(ceph config-key get holdfast/witness 2>/dev/null)"; }
+
+# By default two hosts must accuse an OSD. And the witness, which reaches both hosts, would lead them in turns.
+use_witness() { # ADDRESS
+  ceph config-key set holdfast/witness "$1"
+  ceph config set mon mon_osd_reporter_subtree_level osd
+  ceph mon set election_strategy connectivity
+  ceph mon add disallowed_leader witness
+}
+
+drop_witness() {
+  ceph mon ok-to-rm witness
+  if ceph mon dump | grep -q '^disallowed_leaders'; then ceph mon rm disallowed_leader witness; fi
+  ceph mon set election_strategy classic
+  ceph config rm mon mon_osd_reporter_subtree_level
+  ceph mon rm witness
+  ceph config-key rm holdfast/witness
 }
 
 # ---- Two sites
@@ -371,37 +439,12 @@ locate_host() { # HOST SITE
   ceph osd crush move "$1" root=default "datacenter=$2"
 }
 
-# No command makes such a rule. One that takes each site by its name would make Ceph report twice the free room.
-add_stretch_rule() {
-  map=$(mktemp -d)
-  version=$(ceph osd getcrushmap -o "$map/old" 2>&1 | grep -xE '[0-9]+')
-  crushtool -d "$map/old" -o "$map/text"
-  if ! grep -q '^rule two_sites ' "$map/text"; then
-    id=$(awk '$1 == "id" && $2 >= free { free = $2 + 1 } END { print free }' free=0 "$map/text")
-    # Ceph 16 demands these limits, and later releases have dropped them.
-    limits=$(grep -m2 -E '^[[:space:]](min|max)_size ' "$map/text" || true)
-    cat >>"$map/text" <<X
-rule two_sites {
-id $id
-type replicated
-$limits
-step take default
-step choose firstn 0 type datacenter
-step chooseleaf firstn 2 type host
-step emit
-}
-X
-    crushtool -c "$map/text" -o "$map/new"
-    ceph osd setcrushmap -i "$map/new" "$version"
-  fi
-  rm -r "$map"
-}
-
 stretched() { ceph osd dump | grep -q '^stretch_mode_enabled true'; }
 
 stretch() { # TIEBREAKER. It gives the pools that exist four replicas, and later pools copy their rule.
   ! stretched || return 0
-  add_stretch_rule
+  # A rule that takes each site by its name would make Ceph report twice the free room.
+  add_rule two_sites 'choose firstn 0 type datacenter' 'chooseleaf firstn 2 type host'
   ceph mon set election_strategy connectivity
   # The monitors elect anew, so the client may repeat this, and be told that it is done already.
   ceph mon enable_stretch_mode "$1" two_sites datacenter || stretched

@@ -35,7 +35,7 @@ class CephBuildTest {
         #!/bin/sh
         cd "${0%/*}"
         call=$(tail -n 1 | tr -d ';' | cut -d' ' -f2) host=${5##*.}
-        case $call in survey | address_in | monitors | usage | admin_key | osd_map | data_at_risk) ;; *) echo $call $host >>changes ;; esac
+        case $call in survey | address_in | monitors | usage | admin_key | osd_map | data_at_risk | witness_address) ;; *) echo $call $host >>changes ;; esac
         echo "Warning: a banner"; echo "= address 203.0.113.$host/24"; echo "= key secret"
         for file in $call $call$host; do [ ! -e $file ] || cat $file; done
         [ ! -e $call.fails ]
@@ -112,6 +112,56 @@ class CephBuildTest {
         assertThat(changes()).startsWith("found 2", "enrol 1", "enrol 3").endsWith("add_disk 3", "make_pool 2");
         assertThat(changes()).contains("equip_agent 1", "equip_agent 2", "equip_agent 3");
         assertThat(server.requests().getLast().body()).contains("203.0.113.1:3300", "secret");
+    }
+
+    private void smallWith(String osds, String monitors) throws IOException {
+        answer("survey1", "= member fast host1\n= fsid f\n= network 203.0.113.0/24");
+        answer("monitors", json("= monitors {'fsid':'f','mons':[" + monitors + "]}"));
+        server.text("PATCH /datastores/fast", 200, "{}")
+                .text("GET /datastores/fast", 200, json("{'name':'fast','cluster':{'id':'c'},'ceph':{'fsid':'f'},'cephStatus':{'failureDomain':'osd','osds':[" + osds + "]}}"));
+    }
+
+    @Test
+    void twoHostsNeedTwoDisksEachAndAThirdMachine() throws IOException {
+        String two = CREATE.replace(",host3", "") + " --yes --witness 203.0.113.";
+        answer("survey", FRESH + "\n= /dev/sdc empty");
+        answer("survey8", "= adapters 00:00:00:00:00:00 52:54:00:00:00:08");
+        server.text("GET /vms", 200, json("{'items':[{'name':'tiny','nics':[{'mac':'52:54:00:00:00:08'}]}]}"));
+        refused(two + "9", "host1 needs two disks");
+        refused(two + "x --disk /dev/sdc", "IPv4");
+        refused(two + "2 --disk /dev/sdc", "would be host2");
+        refused(two + "8 --disk /dev/sdc", "virtual machine tiny");
+        refused(CREATE + " --yes --witness 203.0.113.9", "Leave --witness out");
+
+        assertThat(datastore(two + "9 --disk /dev/sdc").exitCode()).isZero();
+        assertThat(changes())
+                .containsSubsequence("add_monitor 2", "enrol 9", "run_monitor 9", "use_witness 1", "add_disk 1")
+                .endsWith("keep_two_per_host 1", "make_pool 1");
+    }
+
+    @Test
+    void aSmallCephGrowsOnlyWhileItsHostsRunAndNeverShrinksByAHost() throws IOException {
+        String first = "{'name':'host1','addr':'203.0.113.1:6789/0'}";
+        smallWith("{'host':'host1'},{'host':'host1'}", first);
+        refused("expand fast --hosts host2 --disk /dev/sdb --yes", "need a witness", "host2 needs two disks");
+        usage(10);
+        refused("shrink fast --osd 0 --yes", "Fewer than two working disks");
+        refused("shrink fast --host host1 --yes", "cannot do without");
+
+        smallWith(
+                "{'host':'host1'},{'host':'host1'},{'host':'host2'},{'host':'host2'}",
+                first + ",{'name':'host2','addr':'203.0.113.2:6789/0'},{'name':'witness','addr':'203.0.113.9:6789/0'}");
+        String third = "expand fast --hosts host3 --disk /dev/sdb --yes";
+        refused(third, "this one does not: host2");
+        answer("survey2", "= member fast host2\n= fsid f");
+        answer("survey3", "= member fast witness\n= fsid f");
+        refused(third, "host3 is the witness");
+
+        answer("survey3", "");
+        answer("survey9", "= member fast witness\n= fsid f");
+        assertThat(datastore(third).exitCode()).isZero();
+        assertThat(changes())
+                .containsSubsequence("add_monitor 3", "add_disk 3", "drop_witness 1", "leave 9", "keep_replicas 1");
     }
 
     private void sites(String... sites) {

@@ -47,7 +47,11 @@ public final class BrokenPath {
                 .toList();
         boolean witnessed = broken.size() == 1
                 && members.stream().anyMatch(member -> !broken.getFirst().contains(member.name()));
-        List<String> pair = witnessed ? broken.getFirst() : List.of();
+        // Two hosts whose third monitor has no agent are witnesses of each other. Ceph chooses between them itself.
+        boolean mutual = broken.size() == 1
+                && members.size() == 2
+                && members.stream().noneMatch(member -> member.unreached().isEmpty() || member.withdrawn());
+        List<String> pair = witnessed || mutual ? broken.getFirst() : List.of();
         // One survey may fall into a short pause, or a host may die in the middle of it.
         boolean lasts = sinceNanos != 0 && seen.equals(Set.copyOf(broken));
         sinceNanos = lasts ? sinceNanos : nowNanos;

@@ -22,9 +22,10 @@ import java.util.stream.Collectors;
  * Judges the disks of a Ceph datastore. Ceph rebuilds a dead disk's data wherever its rule allows, also if that fills
  * the disks there. With three hosts, those are the other disks of the same host.
  *
- * @param replicas at each site in stretch mode, and otherwise in all
+ * @param replicas at each site in stretch mode, in each host of a small pool, and otherwise in all
+ * @param small each host has its replicas on different disks
  */
-public record PoolDisks(String name, List<PoolDisk> disks, int replicas) {
+public record PoolDisks(String name, List<PoolDisk> disks, int replicas, boolean small) {
     /** Ceph warns at 85 %, and never fills its disks evenly. */
     private static final double USABLE_SHARE = 0.8;
 
@@ -32,6 +33,16 @@ public record PoolDisks(String name, List<PoolDisk> disks, int replicas) {
 
     public PoolDisks {
         disks = List.copyOf(disks);
+    }
+
+    /** Of a pool with at most one replica in each host. */
+    public PoolDisks(String name, List<PoolDisk> disks, int replicas) {
+        this(name, disks, replicas, false);
+    }
+
+    /** What holds at most one replica of everything. */
+    private String domain(PoolDisk disk) {
+        return small ? String.valueOf(disk.id()) : disk.host();
     }
 
     /** The disks whose rebuild must be held back now. */
@@ -50,17 +61,18 @@ public record PoolDisks(String name, List<PoolDisk> disks, int replicas) {
 
     /** Also without all disks that are down. Empty: the use of the disks is unknown. */
     private Optional<Boolean> fitsWithout(PoolDisk lost) {
-        List<PoolDisk> site = all(disk -> disk.in() && disk.site().equals(lost.site()));
+        List<PoolDisk> site = all(disk -> disk.in()
+                && (small ? disk.host().equals(lost.host()) : disk.site().equals(lost.site())));
         Map<String, Long> used = new TreeMap<>();
         Map<String, Long> rooms = new TreeMap<>();
         long measuredBytes = 0;
         for (PoolDisk disk : site) {
             if (disk.usedBytes() instanceof Long bytes) {
-                used.merge(disk.host(), bytes, Long::sum);
+                used.merge(domain(disk), bytes, Long::sum);
                 measuredBytes += disk.sizeBytes();
             }
             if (disk.up() && disk.id() != lost.id()) {
-                rooms.merge(disk.host(), disk.sizeBytes(), Long::sum);
+                rooms.merge(domain(disk), disk.sizeBytes(), Long::sum);
             }
         }
         if (measuredBytes == 0 || replicas == 0) {
@@ -72,7 +84,7 @@ public record PoolDisks(String name, List<PoolDisk> disks, int replicas) {
         double total = share * site.stream().mapToLong(PoolDisk::sizeBytes).sum();
         long replica = Math.max((long) (total / replicas), Collections.max(used.values()));
         // With too few hosts, Ceph has nowhere to rebuild a whole host's data.
-        boolean rebuilds = rooms.containsKey(lost.host()) || rooms.size() >= replicas;
+        boolean rebuilds = rooms.containsKey(domain(lost)) || rooms.size() >= replicas;
         return Optional.of(!rebuilds || fit(rooms.values(), replica, Math.min(replicas, rooms.size())));
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param pauseMillis how long I/O may stand still when a storage host dies
  * @param sharedAddresses addresses from which several hosts reach Ceph
  * @param stretch null: Ceph is not in stretch mode
+ * @param small null: its rule does not put two replicas into each host
  */
 public record PoolFacts(
         int replicas,
@@ -19,10 +20,34 @@ public record PoolFacts(
         String failureDomain,
         long pauseMillis,
         List<String> sharedAddresses,
-        @Nullable Stretch stretch) {
+        @Nullable Stretch stretch,
+        @Nullable Small small) {
     public PoolFacts {
         sharedAddresses = List.copyOf(sharedAddresses);
     }
+
+    /** A pool with at most one replica in each host. */
+    public PoolFacts(
+            int replicas,
+            int minReplicas,
+            String failureDomain,
+            long pauseMillis,
+            List<String> sharedAddresses,
+            @Nullable Stretch stretch) {
+        this(replicas, minReplicas, failureDomain, pauseMillis, sharedAddresses, stretch, null);
+    }
+
+    public boolean onOneHost() {
+        return small != null && small.hosts() == 1;
+    }
+
+    /**
+     * A pool with two replicas in each of its one or two hosts.
+     *
+     * @param fewestDisks of the host that has the fewest
+     * @param witnessed a third monitor decides between the hosts, and Ceph's reports and elections are set for that
+     */
+    public record Small(int hosts, int fewestDisks, boolean witnessed) {}
 
     /**
      * A pool at two sites.

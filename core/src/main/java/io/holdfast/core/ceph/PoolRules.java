@@ -27,6 +27,20 @@ public final class PoolRules {
                         Message.ALARM_CEPH_STRETCH,
                         List.of(name, String.valueOf(pool.replicas()), String.valueOf(pool.minReplicas()))));
             }
+        } else if (pool.small() instanceof PoolFacts.Small small) {
+            if (small.hosts() > 2
+                    || small.fewestDisks() < 2
+                    || pool.replicas() != 2 * small.hosts()
+                    || pool.minReplicas() != 2
+                    || (small.hosts() == 2 && !small.witnessed())) {
+                found.add(new Breach(
+                        Message.ALARM_CEPH_SMALL,
+                        List.of(
+                                name,
+                                String.valueOf(small.hosts()),
+                                String.valueOf(pool.replicas()),
+                                String.valueOf(pool.minReplicas()))));
+            }
         } else if (pool.minReplicas() < 2
                 || pool.replicas() <= pool.minReplicas()
                 || pool.failureDomain().equals("osd")) {

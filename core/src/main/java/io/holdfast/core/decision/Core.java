@@ -14,6 +14,7 @@ import io.holdfast.core.decision.detection.Suspicions;
 import io.holdfast.core.decision.isolation.BmcIdentity;
 import io.holdfast.core.decision.isolation.FencedHosts;
 import io.holdfast.core.decision.isolation.IsolationProofs;
+import io.holdfast.core.decision.isolation.OnlyCopies;
 import io.holdfast.core.decision.isolation.PowerFencing;
 import io.holdfast.core.decision.isolation.StorageFencing;
 import io.holdfast.core.decision.movement.MigrationPlanning;
@@ -130,6 +131,7 @@ public final class Core {
                 turn.lockedKeys = TreePSet.from(locked.keys());
                 turn.planDue = true;
             }
+            case Event.CopiesRead read -> OnlyCopies.read(turn, read);
             case Event.PoolRead read -> SiteFailback.poolRead(turn, read);
             case Event.GuestProbed probed -> Services.probed(turn, probed);
             case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);

@@ -45,6 +45,15 @@ public record Datastore(
                 !(location instanceof Location.Ceph));
     }
 
+    /** A folder of one host. Nothing can be proven about it from another, so its VMs never fail over. */
+    public static Datastore local(DatastoreId id, String name, String path) {
+        return new Datastore(id, name, new Location.SharedPath(path), null, false);
+    }
+
+    public boolean onOneHost() {
+        return location instanceof Location.SharedPath && !expiryProves && lockOutDriver == null;
+    }
+
     /** Whether this is a SAN whose hosts reserve its LUN. */
     public boolean reserved() {
         return SCSI_DRIVER.equals(lockOutDriver);

@@ -145,6 +145,7 @@ public enum Finding implements Bundled {
     CEPH_DISKS,
     CEPH_DISK_BAD,
     CEPH_NO_ROOM,
+    POOL_ON_ONE_HOST,
     CPU_LOSES_NESTING,
     CLOCK_WRONG,
     CLOCK_UNKNOWN,
@@ -155,6 +156,7 @@ public enum Finding implements Bundled {
 
     // A VM
     VM_PROTECTED,
+    VM_DISK_ON_ONE_HOST,
     VM_NOT_WANTED,
     VM_NEVER_RESTARTED,
     VM_WILL_BE_HELD,

@@ -2,6 +2,7 @@ package io.holdfast.core.stretch;
 
 import io.holdfast.core.State;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
@@ -13,11 +14,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What one management node hears of the datastores that hosts of several sites use. Agents report to a standby too.
+ * Where two hosts have a Ceph, each counts as a site: Ceph and the database may choose different survivors.
  *
  * @param served VMs that are to run, and on each of whose datastores it hears a host renew
  * @param waiting the other VMs of those datastores
@@ -42,17 +45,29 @@ public record StorageSight(int served, int waiting, boolean divided, List<String
                         .toList());
     }
 
+    /** Whether the storage of this cluster can go on without the side of its leader. */
+    public static boolean applies(State state) {
+        return HostSites.of(state.hosts().values()).size() > 1 || twoHostsWithCeph(state);
+    }
+
+    private static boolean twoHostsWithCeph(State state) {
+        return state.hosts().size() == 2
+                && state.datastores().values().stream()
+                        .anyMatch(each -> each.location() instanceof Datastore.Location.Ceph);
+    }
+
     private static StorageSight ofCluster(State state) {
         SortedMap<String, List<HostId>> sites = HostSites.of(state.hosts().values());
-        if (sites.size() < 2 || state.cluster().settings().haMode() != HaMode.ACTIVE) {
+        Function<Host, String> side = sites.size() > 1 ? Host::site : Host::name;
+        if (!applies(state) || state.cluster().settings().haMode() != HaMode.ACTIVE) {
             return NOTHING;
         }
         Set<DatastoreId> stretched = new HashSet<>();
         Set<DatastoreId> renewed = new HashSet<>();
         boolean divided = false;
         for (DatastoreId datastore : state.datastores().keySet()) {
-            Set<String> using = sitesWhere(state, (host, _) -> host.datastores().contains(datastore));
-            Set<String> renewing = sitesWhere(state, (_, health) -> health.renews(datastore));
+            Set<String> using = sitesWhere(state, side, (host, _) -> host.datastores().contains(datastore));
+            Set<String> renewing = sitesWhere(state, side, (_, health) -> health.renews(datastore));
             if (using.size() > 1) {
                 stretched.add(datastore);
                 divided |= !renewing.containsAll(using);
@@ -72,16 +87,16 @@ public record StorageSight(int served, int waiting, boolean divided, List<String
                 }
             }
         }
-        sites.keySet().removeAll(sitesWhere(state, (_, health) -> health.reporting()));
+        sites.keySet().removeAll(sitesWhere(state, Host::site, (_, health) -> health.reporting()));
         return new StorageSight(served, waiting, divided, waiting == 0 ? List.of() : List.copyOf(sites.keySet()));
     }
 
-    private static Set<String> sitesWhere(State state, BiPredicate<Host, HostHealth> test) {
+    private static Set<String> sitesWhere(State state, Function<Host, String> side, BiPredicate<Host, HostHealth> test) {
         return state.hosts().values().stream()
-                .filter(host -> !host.site().isEmpty()
+                .filter(host -> !side.apply(host).isEmpty()
                         && state.health().get(host.id()) instanceof HostHealth health
                         && test.test(host, health))
-                .map(Host::site)
+                .map(side)
                 .collect(Collectors.toSet());
     }
 

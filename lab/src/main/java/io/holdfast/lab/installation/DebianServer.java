@@ -245,6 +245,11 @@ public final class DebianServer {
         fabric.unmuteWhatIsThere(port(), networks);
     }
 
+    /** Isolated servers reach everything but each other. */
+    public void isolate(boolean on) {
+        fabric.isolate(port(), on, Network.values());
+    }
+
     /** The folder with libvirt's log and the console log of each VM. */
     public Path consoles() {
         return paths.root().resolve("disks/" + name() + "/root/var/log/libvirt/qemu");

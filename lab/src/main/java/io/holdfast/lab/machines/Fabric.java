@@ -96,6 +96,13 @@ public final class Fabric {
                 .toList());
     }
 
+    /** Isolated ports reach all others, but not each other. */
+    public void isolate(String machine, boolean on, Network... networks) {
+        batch(Arrays.stream(networks)
+                .map(network -> "link set " + network.port(machine) + " type bridge_slave isolated " + (on ? "on" : "off"))
+                .toList());
+    }
+
     /** They pass everything on again. */
     public void unmute(String machine, Network... networks) {
         batch(Arrays.stream(networks)

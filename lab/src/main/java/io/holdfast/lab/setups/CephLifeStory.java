@@ -28,7 +28,7 @@ public final class CephLifeStory extends SetupStory {
     private static final int OUT_SECONDS = 60;
 
     private static final int DEAD = 3;
-    private static final String SERIAL = "LAB_DISK_0042";
+    private static final String SERIAL = "DISK_0042";
     private static final String PIDS =
             "systemctl show --value -p MainPID 'ceph-mon@*' 'ceph-mgr@*' 'ceph-osd@*' | grep '^[1-9]'";
 
@@ -44,7 +44,7 @@ public final class CephLifeStory extends SetupStory {
     }
 
     @Override
-    List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster) {
+    List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster, SetupGuests guests) {
         DebianServer third = cluster.server("server3");
         return List.of(
                 Map.entry("a second disk, and a half-full pool", () -> fill(cluster, third)),
@@ -56,10 +56,14 @@ public final class CephLifeStory extends SetupStory {
     }
 
     private String fill(ReferenceCluster cluster, DebianServer third) {
-        // Ceph takes the serial number from udev's database.
+        // Ceph takes the serial number from udev, which knows none for a loop device.
         third.type("""
-        mkdir -p /run/udev/data
-        printf 'E:ID_VENDOR=LAB\\nE:ID_MODEL=DISK\\nE:ID_SERIAL_SHORT=0042\\n' >/run/udev/data/b$(lsblk -dnro MAJ:MIN /dev/sdc)
+        disk=$(readlink /dev/sdc)
+        printf 'KERNEL=="%s", ENV{ID_MODEL}="DISK", ENV{ID_SERIAL_SHORT}="0042"\\n' $disk \\
+          >/etc/udev/rules.d/99-lab.rules
+        udevadm control --reload
+        udevadm trigger --settle /sys/block/$disk
+        udevadm info /dev/sdc | grep ID_SERIAL_SHORT=0042
         """);
         cluster.first().type("""
         ceph config set mon mon_osd_down_out_interval %d
@@ -140,10 +144,6 @@ public final class CephLifeStory extends SetupStory {
                 .flatMap(server -> server.type(PIDS).lines().map(pid -> server.name() + "/" + pid))
                 .sorted()
                 .toList();
-    }
-
-    private static String alarms(ReferenceCluster cluster) {
-        return cluster.client().get("/alarms").toString();
     }
 
     /** Ceph's own warning stays for two weeks, because an OSD has crashed. */

@@ -60,7 +60,7 @@ public final class OfflineStory extends SetupStory {
     }
 
     @Override
-    List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster) {
+    List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster, SetupGuests guests) {
         return List.of(
                 Map.entry("every feature has its packages", () -> features(cluster.first())),
                 Map.entry("one time", () -> time(cluster)),

@@ -31,19 +31,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * A {@link Setup} on three clean Debian 13 servers with Redfish BMCs. It is built by typing the manual's commands. The
- * first two servers are the management pair, and the third has the arbiter.
+ * first two servers are the management pair, and the third has the arbiter. On {@code two} that is the witness, {@code server4}.
  */
 public final class ReferenceCluster {
     /** As on the page about the pair. */
     static final String VIRTUAL_IP = "10.77.1.10";
 
     public static final long LIMIT_MILLIS = 300_000;
+
+    private static final Path SMALL_PAGE = Path.of("docs/guides/small-clusters.md");
+    private static final int WITNESS = 4;
 
     /**
      * What Debian's installer and the guides add to Holdfast's dependencies, and the kernel of {@link DebianServer}.
@@ -68,6 +73,10 @@ public final class ReferenceCluster {
     private final Programs programs = Programs.here();
     private final Fabric fabric = new Fabric();
     private final List<DebianServer> servers;
+
+    /** Of the set-up {@code two}, those that have joined. */
+    private final List<DebianServer> joined = new CopyOnWriteArrayList<>();
+
     private final LoopDisks disks = new LoopDisks();
     private final Typist typist = new Typist();
     private Optional<NfsServer> nfs = Optional.empty();
@@ -77,6 +86,11 @@ public final class ReferenceCluster {
     interface Variant {
         /** They begin without Holdfast's dependencies. */
         default boolean minimal() {
+            return false;
+        }
+
+        /** The set-up {@code two} begins as one server with a local folder, and has a third one in store. */
+        default boolean grows() {
             return false;
         }
 
@@ -95,7 +109,10 @@ public final class ReferenceCluster {
     ReferenceCluster(Setup setup, Variant variant) {
         this.variant = variant;
         this.setup = setup;
-        servers = IntStream.rangeClosed(1, 3).mapToObj(this::newServer).toList();
+        servers = IntStream.rangeClosed(1, WITNESS)
+                .filter(number -> number < 3 || (number == WITNESS ? setup == Setup.TWO : setup != Setup.TWO || variant.grows()))
+                .mapToObj(this::newServer)
+                .toList();
     }
 
     /** Makes the packages and the clean system. The lab itself has no network for that. */
@@ -133,7 +150,11 @@ public final class ReferenceCluster {
         terminal.line("The set-up " + setup.word() + " differs from real servers in this:");
         setup.differences().forEach(line -> terminal.line("  " + line));
         try (Progress progress = new Progress(terminal)) {
-            Cluster.step(progress, "three servers with Debian 13", _ -> boot());
+            Cluster.step(progress, servers.size() + " servers with Debian 13", _ -> boot());
+            if (setup == Setup.TWO) {
+                buildSmall(progress);
+                return;
+            }
             blocks(Path.of(Installation.PAGE)).stream()
                     .filter(block -> block.text().contains("install.sh"))
                     .forEach(block -> install(progress, block));
@@ -146,7 +167,7 @@ public final class ReferenceCluster {
             }
             switch (setup) {
                 case NFS -> addNfs(progress);
-                case CEPH -> blocks(InstalledCeph.PAGE).forEach(block -> type(progress, block));
+                case CEPH, TWO -> blocks(InstalledCeph.PAGE).forEach(block -> type(progress, block));
                 case SAN -> addSan(progress);
             }
             Cluster.step(progress, "pair, hosts and storage", _ -> {
@@ -154,6 +175,53 @@ public final class ReferenceCluster {
                 return "all are well";
             });
         }
+    }
+
+    private void buildSmall(Progress progress) {
+        Cluster.step(progress, "server1# install.sh setup", _ -> {
+            join(first());
+            client = new ManagerClient(first().address(), true);
+            takeRootKey();
+            return "done";
+        });
+        if (variant.grows()) {
+            Cluster.step(progress, "a local folder", _ -> typeSmall("local"));
+            return;
+        }
+        Cluster.step(progress, "server2# install.sh join", _ -> join(server("server2")));
+        Cluster.step(progress, "the pair and its witness", _ -> pairWithWitness());
+        Cluster.step(progress, "Ceph on two hosts", _ -> {
+            typeSmall("two");
+            awaitWell();
+            return "all are well";
+        });
+    }
+
+    /** Types that server's block of the installation page, with a new code. */
+    String join(DebianServer server) {
+        if (joined.size() > 1) {
+            typist.type(new ManualPage.Block(Optional.empty(), List.of(first().name()), Optional.empty(), "holdfast setup"), name -> server(name)::type);
+        }
+        blocks(Path.of(Installation.PAGE)).stream()
+                .filter(block -> block.text().contains("install.sh") && block.machines().contains(server.name()))
+                .forEach(block -> typist.type(block, name -> server(name)::type));
+        joined.add(server);
+        return "done";
+    }
+
+    String pairWithWitness() {
+        typeSmall("pair");
+        client = new ManagerClient(VIRTUAL_IP, true);
+        takeRootKey();
+        awaitPair();
+        return "three votes";
+    }
+
+    /** Types the blocks with this name of the page about small clusters. */
+    String typeSmall(String name) {
+        ManualPage.variant(programs.home().resolve(SMALL_PAGE), name)
+                .forEach(block -> typist.type(block, machine -> server(machine)::type));
+        return "done";
     }
 
     private String boot() {
@@ -164,6 +232,9 @@ public final class ReferenceCluster {
             nfs = Optional.of(new NfsServer(programs, fabric, "64G"));
         } else if (setup == Setup.CEPH) {
             servers.forEach(server -> variant.addDisks(disks, server));
+        } else if (setup == Setup.TWO) {
+            servers.stream().filter(server -> server != witness()).forEach(server -> disks.add(server, "sdb"));
+            servers.subList(0, 2).forEach(server -> disks.add(server, "sdc"));
         }
         Parallel.run(servers.stream()
                 .<Runnable>map(server -> () -> {
@@ -264,7 +335,7 @@ public final class ReferenceCluster {
                 "not every host is well and holds its lease");
         await(this::storageWell, "the storage has not all its replicas or paths");
         awaitPair();
-        servers.forEach(server -> client.post("/hosts/" + server.name() + "/actions/lift-hold", Map.of()));
+        (setup == Setup.TWO ? joined : servers).forEach(server -> client.post("/hosts/" + server.name() + "/actions/lift-hold", Map.of()));
     }
 
     private void awaitPair() {
@@ -277,7 +348,7 @@ public final class ReferenceCluster {
     private boolean storageWell() {
         return switch (setup) {
             case NFS -> true;
-            case CEPH ->
+            case CEPH, TWO ->
                 first().type("timeout 20 ceph mon stat").contains("quorum 0,1,2 ")
                         && InstalledCeph.hasAllReplicas(first())
                         && !first().type("timeout 20 ceph osd blocklist ls").contains(":0/0 ");
@@ -298,6 +369,10 @@ public final class ReferenceCluster {
             await(() -> leader().equals(first().name()), "the first node does not lead");
             awaitPair();
         }
+    }
+
+    long storageWaitMillis() {
+        return client.get("/clusters/default").findPath("storageWaitMillis").asLong();
     }
 
     String leader() {
@@ -332,7 +407,7 @@ public final class ReferenceCluster {
         return servers.stream()
                 .filter(server -> server.name().equals(name.replace("host", "server")))
                 .findFirst()
-                .orElseThrow(() -> new LabException("there is no '" + name + "'; choose server1, server2 or server3"));
+                .orElseThrow(() -> new LabException("there is no '" + name + "'; choose " + servers.stream().map(DebianServer::name).collect(Collectors.joining(", "))));
     }
 
     Setup setup() {
@@ -345,7 +420,12 @@ public final class ReferenceCluster {
 
     /** The servers that have the datastore, and run guests. */
     List<DebianServer> hypervisors() {
-        return setup.needsOwnKernel() ? servers.subList(0, 2) : servers;
+        return setup == Setup.TWO ? joined : setup.needsOwnKernel() ? servers.subList(0, 2) : servers;
+    }
+
+    /** Of the set-up {@code two}. */
+    DebianServer witness() {
+        return server("server" + WITNESS);
     }
 
     DebianServer first() {

@@ -7,11 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** The reference set-ups: what the manual leads to on three servers, for each kind of storage. */
+/** The reference set-ups: what the manual leads to on three machines, for each kind of storage. */
 public enum Setup {
     NFS("store"),
     CEPH("fast"),
-    SAN("array");
+    SAN("array"),
+    /** Two servers with Ceph, and a witness. */
+    TWO("fast");
 
     /** By default the agent kills a libvirtd that needs more than 30 s for a start. */
     static final long SLOW_START_MILLIS = 180_000;
@@ -27,7 +29,7 @@ public enum Setup {
         return Arrays.stream(values())
                 .filter(setup -> setup.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new LabException("there is no set-up '" + word + "'; choose nfs, ceph or san"));
+                .orElseThrow(() -> new LabException("there is no set-up '" + word + "'; choose nfs, ceph, san or two"));
     }
 
     String word() {
@@ -41,7 +43,11 @@ public enum Setup {
 
     /** Whether the hosts reach this storage through their kernels. */
     boolean needsOwnKernel() {
-        return this != CEPH;
+        return !hasCeph();
+    }
+
+    boolean hasCeph() {
+        return this == CEPH || this == TWO;
     }
 
     /** The networks that lead to the manager or to the storage. */

@@ -13,6 +13,7 @@ import io.holdfast.lab.system.Waiting;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * One {@link SectorGuest} on each hypervisor of a {@link ReferenceCluster}: {@code vm1} on {@code server1}, and so on.
@@ -32,7 +33,7 @@ final class SetupGuests {
     SetupGuests(ReferenceCluster cluster) {
         this.cluster = cluster;
         logs = new LibvirtLogs(
-                cluster.hypervisors().stream().map(DebianServer::consoles).toList());
+                cluster.servers().stream().map(DebianServer::consoles).toList());
     }
 
     static long now() {
@@ -48,6 +49,10 @@ final class SetupGuests {
     }
 
     void start(Terminal terminal) {
+        start(terminal, cluster.setup().datastore());
+    }
+
+    void start(Terminal terminal, String datastore) {
         Thread.ofPlatform().daemon().name("libvirt's logs").start(() -> {
             while (true) {
                 logs.look(now());
@@ -56,7 +61,7 @@ final class SetupGuests {
         });
         try (Progress progress = new Progress(terminal)) {
             Cluster.step(progress, "a guest on each host", _ -> {
-                cluster.hypervisors().forEach(this::create);
+                cluster.hypervisors().forEach(home -> create(home, datastore));
                 bringHome();
                 cluster.hypervisors()
                         .forEach(home -> cluster.first().type("holdfast rule remove " + vm(home) + "-home"));
@@ -65,7 +70,14 @@ final class SetupGuests {
         }
     }
 
-    private void create(DebianServer home) {
+    /** For a host that has joined later. */
+    void add(DebianServer home, String datastore) {
+        create(home, datastore);
+        bringHome();
+        cluster.first().type("holdfast rule remove " + vm(home) + "-home");
+    }
+
+    private void create(DebianServer home, String datastore) {
         Path disk = shared.resolve(vm(home) + ".raw");
         SectorGuest.install(vm(home), disk, false);
         // The guest sends no flush. On virtio-blk, QEMU then flushes each of its writes.
@@ -76,7 +88,7 @@ final class SetupGuests {
                 holdfast vm create %1$s --cpu 1 --memory 64MiB --disk %2$s:%1$s:32MiB --disk-bus virtio-blk
                 holdfast rule hosts %1$s-home %1$s --on %3$s
                 holdfast vm start %1$s
-                """.formatted(vm(home), cluster.setup().datastore(), home.name()));
+                """.formatted(vm(home), datastore, home.name()));
     }
 
     /** Migrates each guest to its own server, and waits until all write. */
@@ -97,11 +109,21 @@ final class SetupGuests {
         return vm.path("state").asText().equals("running") ? vm.at("/host/name").asText() : "";
     }
 
+    /** Until its guest has booted anew, and all write. */
+    void awaitRestart(DebianServer home, long after) {
+        cluster.await(() -> !timeline(home).bootsAfter(after).isEmpty(), vm(home) + " does not restart");
+        awaitWrites();
+    }
+
     void awaitWrites() {
+        awaitWrites(cluster.hypervisors().toArray(DebianServer[]::new));
+    }
+
+    void awaitWrites(DebianServer... homes) {
         // A line of a console may be seen a little after it was written.
         long after = now() + SLEEP_MILLIS;
         cluster.await(
-                () -> cluster.hypervisors().stream()
+                () -> Stream.of(homes)
                         .allMatch(home -> timeline(home)
                                 .last()
                                 .filter(write -> write.at() > after)
@@ -118,7 +140,7 @@ final class SetupGuests {
 
     private void copy(DebianServer home, Path copy) {
         var disk = cluster.client().get("/vms/" + vm(home)).at("/disks/0");
-        String source = cluster.setup() == Setup.CEPH
+        String source = cluster.setup().hasCeph()
                 ? "rbd:holdfast/" + disk.path("volume").asText()
                 : "$(grep -m1 -oP \"<source (file|dev)='\\K[^']+\" /run/libvirt/qemu/" + vm(home) + "-*.xml)";
         DebianServer host = cluster.server(host(home));

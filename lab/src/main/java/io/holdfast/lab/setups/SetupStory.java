@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A story on the set-up {@code ceph}, under a writing guest on each host. None may restart, or lose a write. */
+/** A story on a set-up with Ceph, under a writing guest on each host. None may lose a write. */
 abstract class SetupStory implements Callable<Integer>, ReferenceCluster.Variant {
     final Map<String, Object> figures = new LinkedHashMap<>();
 
@@ -33,25 +33,39 @@ abstract class SetupStory implements Callable<Integer>, ReferenceCluster.Variant
     /** Runs outside the lab, where there is a network. */
     void fetch() {}
 
+    Setup setup() {
+        return Setup.CEPH;
+    }
+
+    /** Where the guests begin. */
+    String firstDatastore() {
+        return setup().datastore();
+    }
+
+    /** Its faults end guests. */
+    boolean restartsGuests() {
+        return false;
+    }
+
     /** Its steps by their titles, in their order. Each gives its result. */
-    abstract List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster);
+    abstract List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster, SetupGuests guests);
 
     @Override
     public Integer call() {
         StoryResult result = new StoryResult(json);
         if (!LabLauncher.inside()) {
-            ReferenceCluster.prepare(Setup.CEPH);
+            ReferenceCluster.prepare(setup());
             fetch();
             return Instance.launch(keep, false, HostPrograms.OF_MACHINE);
         }
-        ReferenceCluster cluster = new ReferenceCluster(Setup.CEPH, this);
+        ReferenceCluster cluster = new ReferenceCluster(setup(), this);
         SetupGuests guests = new SetupGuests(cluster);
         try {
             cluster.build(Terminal.standard());
-            guests.start(Terminal.standard());
+            guests.start(Terminal.standard(), firstDatastore());
             long began = SetupGuests.now();
             try (Progress progress = new Progress(Terminal.standard())) {
-                steps(cluster)
+                steps(cluster, guests)
                         .forEach(step -> Cluster.step(
                                 progress, step.getKey(), _ -> step.getValue().get()));
                 Cluster.step(progress, "the guests' journals", _ -> journals(cluster, guests, began));
@@ -72,11 +86,17 @@ abstract class SetupStory implements Callable<Integer>, ReferenceCluster.Variant
             LabException.require(
                     check.clean() && check.records() > 0, "a write is lost, or a disk had two writers: " + check);
             LabException.require(
-                    guests.timeline(home).bootsAfter(began).isEmpty(), SetupGuests.vm(home) + " has restarted");
+                    guests.timeline(home).overlappingBoots().isEmpty(), SetupGuests.vm(home) + " has run twice");
+            LabException.require(
+ restartsGuests() || guests.timeline(home).bootsAfter(began).isEmpty(), SetupGuests.vm(home) + " has restarted");
             writes += check.records();
         }
         figures.put("writesChecked", writes);
-        return writes + " writes, none lost; no restart";
+        return writes + " writes, none lost" + (restartsGuests() ? "" : "; no restart");
+    }
+
+    static String alarms(ReferenceCluster cluster) {
+        return cluster.client().get("/alarms").toString();
     }
 
     /** Types a command that may fail, and demands these words in what it prints. */

@@ -83,11 +83,7 @@ final class SetupTrial {
                         == (fault == Case.HANG_SIGN),
                 "the manager is wrong about the sign of life of " + victim.name());
         // A new leader, and a host that has just returned, lengthen the wait for the next silent host by this time.
-        long wait = cluster.client()
-                .get("/clusters/default")
-                .findPath("storageWaitMillis")
-                .asLong();
-        Waiting.pause(Math.max(0, leading + wait - SetupGuests.now()));
+        Waiting.pause(Math.max(0, leading + cluster.storageWaitMillis() - SetupGuests.now()));
     }
 
     /** Plays one trial, and adds it to the figures. */
@@ -159,8 +155,8 @@ final class SetupTrial {
     }
 
     private List<String> osds() {
-        return cluster.setup() == Setup.CEPH
-                ? cluster.servers().stream()
+        return cluster.setup().hasCeph()
+                ? cluster.hypervisors().stream()
                         .map(server -> server.type("pidof ceph-osd").strip())
                         .toList()
                 : List.of();

@@ -35,7 +35,7 @@ public final class SetupsBench implements Callable<Integer> {
     /** Longer than the time between two reports or two renewals of a lease. */
     private static final int MOST_DELAY_MILLIS = 2_000;
 
-    @Option(names = "--setups", split = ",", paramLabel = "NAME", description = "nfs, ceph or san (default: all)")
+    @Option(names = "--setups", split = ",", paramLabel = "NAME", description = "nfs, ceph, san or two (default: all)")
     List<String> setups = Arrays.stream(Setup.values()).map(Setup::word).toList();
 
     @Option(

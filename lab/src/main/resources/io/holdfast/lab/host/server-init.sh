@@ -44,6 +44,8 @@ mount --bind /run/lab/packages media/holdfast
 mount --bind /run/lab/backup mnt/backup
 pivot_root . run/old
 umount -l /run/old
+# As systemd does on a real server. Without it, a service does not see its credentials.
+mount --make-shared /run
 
 hostname "server$n"
 echo "server$n" >/etc/hostname

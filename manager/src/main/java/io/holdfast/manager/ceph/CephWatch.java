@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.Event;
+import io.holdfast.core.Now;
 import io.holdfast.core.State;
+import io.holdfast.core.ceph.CurrentCopies;
+import io.holdfast.core.ceph.PoolDisk;
 import io.holdfast.core.ceph.PoolDisks;
 import io.holdfast.core.ceph.PoolFacts;
 import io.holdfast.core.ceph.PoolRules;
 import io.holdfast.core.ceph.StorageHosts;
+import io.holdfast.core.decision.isolation.OnlyCopies;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -33,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +110,15 @@ public final class CephWatch {
                     CephRequests.facts(status),
                     Grants.survivedPauseMillis(
                             state.health().values(), state.cluster().settings().lease())));
+            CurrentCopies copies = copies(status, disks);
+            tellOnlyCopy(state, datastore.id(), copies);
+            // Ceph may miss some data for a moment while its disks come back one by one.
+            if (before != null && before.status() instanceof CephStatus last && last.getDataMissing()) {
+                copies.missing(datastore.name()).ifPresent(found::add);
+            }
+            if (status.getSmall().getWitnessSilent()) {
+                found.add(new PoolRules.Breach(Message.ALARM_CEPH_WITNESS, List.of(datastore.name())));
+            }
             if (!health(status).equals("ok")) {
                 found.add(new PoolRules.Breach(
                         Message.ALARM_CEPH_HEALTH,
@@ -122,10 +136,39 @@ public final class CephWatch {
         boolean lost = status.getStretch().getSiteLost();
         if (status.hasStretch()
                 && lost != state.alarms().containsKey(Message.ALARM_CEPH_SITE.name() + "/" + id.value())) {
-            clusters.all().stream()
-                    .filter(loop -> loop.cluster().equals(state.cluster().id()))
-                    .forEach(loop -> loop.learn(now -> new Event.PoolRead(now, id, lost)));
+            learn(state, now -> new Event.PoolRead(now, id, lost));
         }
+    }
+
+    private static CurrentCopies copies(CephStatus status, PoolDisks disks) {
+        CurrentCopies.Data data = status.getDataMissing()
+                ? CurrentCopies.Data.MISSING
+                : status.getDataServed() ? CurrentCopies.Data.SERVED : CurrentCopies.Data.UNKNOWN;
+        // A silent witness reduces the redundancy too, but leaves no host behind.
+        boolean whole = status.getDataServed()
+                && status.getDegradedShare() == 0
+                && disks.disks().stream().filter(PoolDisk::in).allMatch(PoolDisk::up)
+                && (!status.getRedundancyReduced() || status.getSmall().getWitnessSilent());
+        return new CurrentCopies(disks.disks(), data, whole);
+    }
+
+    private void tellOnlyCopy(State state, DatastoreId id, CurrentCopies copies) {
+        Optional<String> stored = OnlyCopies.of(state, id).map(Host::name);
+        Optional<String> only = copies.only(stored);
+        if (!only.equals(stored)) {
+            HostId host = state.hosts().values().stream()
+                    .filter(each -> only.equals(Optional.of(each.name())))
+                    .map(Host::id)
+                    .findFirst()
+                    .orElse(null);
+            learn(state, now -> new Event.CopiesRead(now, id, host));
+        }
+    }
+
+    private void learn(State state, Function<Now, Event> event) {
+        clusters.all().stream()
+                .filter(loop -> loop.cluster().equals(state.cluster().id()))
+                .forEach(loop -> loop.learn(event::apply));
     }
 
     /**
@@ -152,15 +195,17 @@ public final class CephWatch {
     public StorageHosts storageHosts(State state, Datastore datastore) {
         boolean redundant = false;
         HostId inRepair = null;
+        boolean onOneHost = facts(datastore.id()).filter(PoolFacts::onOneHost).isPresent();
         if (requests.status(state, datastore) instanceof HostCalls.Work.Done done) {
             CephStatus status = done.result().getCephStatus();
             noteServing(state, datastore.id(), status);
             // An agent that awaits its upgrade sends only the share.
             redundant = !status.getRedundancyReduced() && status.getDegradedShare() == 0;
+            onOneHost = CephRequests.facts(status).onOneHost();
             inRepair = redundant ? null : new DiskWatch(requests).inRepair(state, datastore, status);
         }
         return new StorageHosts(
-                lastServing.getOrDefault(datastore.id(), state.hosts().keySet()), redundant, inRepair);
+                lastServing.getOrDefault(datastore.id(), state.hosts().keySet()), redundant, inRepair, onOneHost ? datastore.id() : null);
     }
 
     /** Hosts are found by their addresses and by their names. */
@@ -249,6 +294,10 @@ public final class CephWatch {
                                 !status.getStretch().getEnabled()
                                         ? null
                                         : status.getStretch().getSiteLost() ? "one-site" : "both-sites")
+                        .witness(
+                                !status.getSmall().getWitnessed()
+                                        ? null
+                                        : status.getSmall().getWitnessSilent() ? "silent" : "ok")
                         .degradedShare(status.getDegradedShare())
                         .recoveryBytesPerSecond(status.getRecoveryBytesPerSecond())
                         .reasons(status.getReasonsList())

@@ -105,6 +105,9 @@ record DiskWatch(CephRequests requests) {
                     failed ? PoolDisk.Health.FAILED : smart(own),
                     osd.getSerial()));
         }
+        if (status.hasSmall()) {
+            return new PoolDisks(datastore.name(), disks, 2, true);
+        }
         return new PoolDisks(
                 datastore.name(), disks, stretched ? status.getStretch().getReplicasPerSite() : status.getReplicas());
     }

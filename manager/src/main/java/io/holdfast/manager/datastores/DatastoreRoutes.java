@@ -168,6 +168,9 @@ public final class DatastoreRoutes {
     private Datastore asked(ClusterLoop loop, Fields fields) {
         DatastoreId id = new DatastoreId(UUID.randomUUID().toString());
         Datastore named = new Datastore(id, fields.text("name"), location(id, fields));
+        if (fields.flag("local", false)) {
+            named = local(loop.state(), named);
+        }
         fields.end();
         Datastore datastore = CephFields.checked(loop.state(), SanFields.withDriver(named, fields), calls);
         clusters.all().forEach(other -> refuseTaken(other.state(), datastore, other == loop));
@@ -176,6 +179,15 @@ public final class DatastoreRoutes {
         }
         refuseUncheckedLogin(loop.state(), datastore);
         return datastore;
+    }
+
+    private static Datastore local(State state, Datastore asked) {
+        if (asked.location() instanceof Datastore.Location.SharedPath folder
+                && folder.nfs() == null
+                && state.hosts().size() <= 1) {
+            return Datastore.local(asked.id(), asked.name(), folder.path());
+        }
+        throw ProblemException.about("local", ProblemText.LOCAL_FOLDER);
     }
 
     private void requireBlank(State state, Datastore datastore) {

@@ -9,6 +9,7 @@ import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Bmc;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostNetwork;
@@ -168,7 +169,7 @@ public final class HostRoutes {
                                     0,
                                     stored,
                                     -1,
-                                    List.copyOf(state.datastores().keySet()),
+                                    state.datastores().values().stream().filter(each -> !each.onOneHost()).map(Datastore::id).toList(),
                                     networks,
                                     AdminState.ENABLED);
                             return withNetworks(state, networks, new Request.AddHost(host));

@@ -33,6 +33,9 @@ public record StorageHostGuard(Map<String, StorageHosts> pools) {
     /** Runs inside the loop, so that only one of two simultaneous requests passes. */
     public void check(State state, Host host) {
         pools.forEach((name, hosts) -> {
+            if (hosts.stopsOthers(state, host.id())) {
+                throw ProblemException.of(ProblemText.CEPH_ONLY_HOST, host.name(), name);
+            }
             if (!hosts.canSpare(state, host.id())) {
                 List<String> others = hosts.othersLeaving(state, host.id());
                 throw others.isEmpty()

@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.store.StorageException;
 import io.holdfast.protocol.agent.CephMember;
+import io.holdfast.protocol.agent.CephOsd;
 import io.holdfast.protocol.agent.CephRequest;
 import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.Command;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Has hosts talk to Ceph, because a manager need not reach the storage network. Each method waits for the answer. */
@@ -167,6 +169,17 @@ public record CephRequests(HostCalls calls) {
                         ? new PoolFacts.Stretch(
                                 status.getStretch().getReplicasPerSite(),
                                 status.getStretch().getSiteLost())
-                        : null);
+                        : null,
+                status.hasSmall() ? small(status) : null);
+    }
+
+    private static PoolFacts.Small small(CephStatus status) {
+        Map<String, Integer> disks = status.getOsdsList().stream()
+                .filter(osd -> !osd.getHost().isEmpty())
+                .collect(Collectors.toMap(CephOsd::getHost, _ -> 1, Integer::sum));
+        return new PoolFacts.Small(
+                disks.size(),
+                disks.values().stream().min(Integer::compare).orElse(0),
+                status.getSmall().getWitnessed());
     }
 }

@@ -8,6 +8,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.ceph.PoolFacts;
 import io.holdfast.core.decision.readiness.CpuModelCheck;
 import io.holdfast.core.decision.readiness.HostFailures;
+import io.holdfast.core.decision.readiness.OneHostPool;
 import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.SecureBootCheck;
 import io.holdfast.core.decision.readiness.SiteCheck;
@@ -208,6 +209,11 @@ public final class ReadinessDesk {
         checks.addAll(
                 ofCluster, recoveryTimes.of(state).stream().map(Outlook::line).toList());
         Readiness readiness = new Readiness(checks, judged.vms());
+        for (Datastore datastore : state.datastores().values()) {
+            if (pools.apply(datastore.id()).orElse(null) instanceof PoolFacts pool) {
+                readiness = OneHostPool.applied(readiness, state, datastore, pool);
+            }
+        }
         latest.put(state.cluster().id(), readiness);
         return readiness;
     }

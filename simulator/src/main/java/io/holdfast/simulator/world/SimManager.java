@@ -14,7 +14,6 @@ import io.holdfast.core.leadership.LeadershipAction;
 import io.holdfast.core.leadership.LeadershipEvent;
 import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.core.stretch.FollowStorage;
-import io.holdfast.core.stretch.HostSites;
 import io.holdfast.core.stretch.StorageSight;
 import java.util.List;
 import java.util.function.Function;
@@ -128,7 +127,7 @@ public final class SimManager extends Actor {
             world.link(host, this).dial();
         }
         tick();
-        if (HostSites.of(state.hosts().values()).size() > 1) {
+        if (StorageSight.applies(state)) {
             following = FollowStorage.BEGIN;
             followStorage();
         }

@@ -115,7 +115,7 @@ public final class Alarms {
                     + peer.position().map(Position::toString).orElse("unknown"));
         }
         List<String> silent = state.silentPeers(nowNanos);
-        silent.forEach(address -> others.add((state.many() ? address : "the peer") + " doesn't answer"));
+        silent.forEach(address -> others.add((state.many() ? address : "the peer " + address) + " doesn't answer"));
         if (silent.isEmpty() && !state.allAgree(nowNanos)) {
             others.add("their lists of nodes differ");
         }

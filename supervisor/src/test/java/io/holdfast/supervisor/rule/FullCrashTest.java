@@ -91,7 +91,7 @@ class FullCrashTest {
                 .filteredOn(alarm -> alarm.code() == Alarms.Code.RECOVERY_NEEDS_OPERATOR)
                 .singleElement()
                 .satisfies(alarm -> assertThat(alarm.text())
-                        .contains("the peer doesn't answer")
+                        .containsPattern("the peer \\S+ doesn't answer")
                         .contains(Alarms.OPERATOR_COMMAND));
         Supervision.Step ordered = Supervision.step(state, new Observation.OperatorOrder(model.nowNanos));
         assertThat(ordered.actions()).contains(new Action.EndAndReadPosition());

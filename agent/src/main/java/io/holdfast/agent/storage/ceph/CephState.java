@@ -40,11 +40,7 @@ public final class CephState {
         // From one map, because Ceph changes min_size together with the stretch mode.
         JsonObject map = rados.ask("osd dump").getAsJsonObject();
         JsonObject pool = find(map.get("pools"), "pool_name", rados.pool());
-        List<JsonObject> steps = objects(find(
-                        rados.ask("osd crush rule dump"),
-                        "rule_id",
-                        pool.get("crush_rule").getAsString())
-                .get("steps"));
+        List<JsonObject> steps = steps(rados, pool);
         CephStatus.Builder result = CephStatus.newBuilder()
                 .setFsid(rados.fsid())
                 .setHealth(health.get("status").getAsString())
@@ -59,8 +55,16 @@ public final class CephState {
                 .addAllOsds(described(rados, map))
                 .setRedundancyReduced(
                         redundancyReduced(health, groups) || monitors(rados).size() == 2)
+                .setDataServed(served(groups))
+                .setDataMissing(missing(groups))
                 .setDegradedShare(number(groups, "degraded_ratio"))
                 .setRecoveryBytesPerSecond((long) number(groups, "recovering_bytes_per_sec"));
+        if (SmallPool.isRule(steps)) {
+            result.setSmall(SmallPool.read(
+                    rados.ask("quorum_status").getAsJsonObject(),
+                    rados.ask("config get", Map.of("who", "mon", "key", "mon_osd_reporter_subtree_level"))
+                            .getAsString()));
+        }
         for (var check : health.getAsJsonObject("checks").entrySet()) {
             if (check.getKey().equals("OSD_UPGRADE_FINISHED")) {
                 // Ceph 18 claims that all OSDs are upgraded as soon as one is.
@@ -104,6 +108,32 @@ public final class CephState {
 
     static JsonObject pool(Rados rados) throws IOException {
         return find(rados.ask("osd pool ls", Map.of("detail", "detail")), "pool_name", rados.pool());
+    }
+
+    /** Of the pool's CRUSH rule. */
+    static List<JsonObject> steps(Rados rados, JsonObject pool) throws IOException {
+        return objects(find(
+                        rados.ask("osd crush rule dump"),
+                        "rule_id",
+                        pool.get("crush_rule").getAsString())
+                .get("steps"));
+    }
+
+    static boolean served(JsonObject groups) {
+        return !missing(groups)
+                && !states(groups).isEmpty()
+                && states(groups).stream().allMatch(state -> state.contains("active") && !state.contains("stale"));
+    }
+
+    static boolean missing(JsonObject groups) {
+        return number(groups, "unfound_objects") > 0
+                || states(groups).stream().anyMatch(state -> state.matches(".*(down|incomplete|unfound).*"));
+    }
+
+    private static List<String> states(JsonObject groups) {
+        return objects(groups.get("pgs_by_state")).stream()
+                .map(each -> each.get("state_name").getAsString())
+                .toList();
     }
 
     /** The last step that picks several things decides what keeps two replicas apart. */
@@ -166,8 +196,7 @@ public final class CephState {
     /** Ceph raises its health checks late, so the states of the placement groups count too. */
     private static boolean redundancyReduced(JsonObject health, JsonObject groups) {
         return REDUNDANCY_CHECKS.stream().anyMatch(health.getAsJsonObject("checks")::has)
-                || objects(groups.get("pgs_by_state")).stream()
-                        .map(each -> each.get("state_name").getAsString())
+                || states(groups).stream()
                         .anyMatch(
                                 state -> !state.contains("active") || state.matches(".*(degraded|undersized|stale).*"));
     }

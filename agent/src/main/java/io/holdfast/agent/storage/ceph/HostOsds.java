@@ -32,7 +32,8 @@ record HostOsds(Map<Integer, String> addresses, boolean spare) {
         }
         JsonObject pool = CephState.find(map.get("pools"), "pool_name", rados.pool());
         serving.removeAll(lacking);
-        int left = Math.min(serving.size(), pool.get("size").getAsInt() - lacking.size());
+        int each = SmallPool.isRule(CephState.steps(rados, pool)) ? SmallPool.PER_HOST : 1;
+        int left = Math.min(each * serving.size(), pool.get("size").getAsInt() - each * lacking.size());
         return new HostOsds(addresses, left >= pool.get("min_size").getAsInt());
     }
 

@@ -165,7 +165,8 @@ public final class PowerFencing {
                         || (patience.lives() && suspicion.peers().answered() == null))
                 && power.last() == PowerState.ON
                 && power.answeredNanos() > suspicion.sinceNanos()
-                && !SignsOfLife.distrusted(turn, host);
+                && !SignsOfLife.distrusted(turn, host)
+                && !OnlyCopies.areOn(turn, host);
     }
 
     private void powerOff() {

@@ -6,6 +6,8 @@ import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.health.HostHealth;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
@@ -38,6 +40,11 @@ final class VmProtection {
                 && fence.order() instanceof GuestFence.Order order
                 && order.holds()) {
             return Protection.missing(Finding.VM_WILL_BE_HELD, order.actor());
+        }
+        for (DatastoreId id : vm.datastores()) {
+            if (turn.datastores().get(id) instanceof Datastore datastore && datastore.onOneHost()) {
+                return Protection.missing(Finding.VM_DISK_ON_ONE_HOST, datastore.name());
+            }
         }
         if (turn.settings().haMode() != HaMode.ACTIVE) {
             return Protection.missing(Finding.VM_HA_PAUSED);

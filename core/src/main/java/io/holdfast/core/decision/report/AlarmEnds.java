@@ -3,6 +3,7 @@ package io.holdfast.core.decision.report;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.connectivity.NetworkAlarms;
+import io.holdfast.core.decision.isolation.OnlyCopies;
 import io.holdfast.core.decision.placement.Strangers;
 import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.decision.recovery.WritesInFlight;
@@ -76,6 +77,7 @@ public final class AlarmEnds {
             case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));
             case ALARM_DATASTORE_COPIES, ALARM_CEPH_SITE ->
                 !turn.datastores().containsKey(new DatastoreId(alarm.subject()));
+            case ALARM_CEPH_ONLY_COPY -> OnlyCopies.gone(turn, alarm.subject());
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));
             case ALARM_VM_LEFT_OUT -> leftOutEnded(turn, alarm);
             case ALARM_REPLICA_UNSETTLED -> !Settling.hasFailed(turn, new VmId(alarm.subject()));

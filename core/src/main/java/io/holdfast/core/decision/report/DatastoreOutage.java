@@ -4,6 +4,8 @@ import io.holdfast.core.About;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaseStatus;
+import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.text.Message;
@@ -36,9 +38,13 @@ final class DatastoreOutage {
         }
     }
 
-    /** Two hosts or more report on it, and none renews. Hosts reach F one after the other, so half of F counts. */
+    /**
+     * Two hosts or more report on it, and none renews. Hosts reach F one after the other, so half of F counts. One host
+     * is enough where it may store that Ceph itself.
+     */
     static boolean forEverybody(StepDraft turn, DatastoreId datastore) {
         int failing = 0;
+        boolean stores = false;
         for (HostHealth host : turn.health.values()) {
             LeaseStatus lease = host.reporting() ? host.lease(datastore) : null;
             if (lease != null) {
@@ -47,9 +53,13 @@ final class DatastoreOutage {
                     return false;
                 }
                 failing++;
+                stores |= host.report() instanceof Report report && report.serviceMemoryBytes() > 0;
             }
         }
-        return failing >= 2;
+        return failing >= 2
+                || (stores
+                        && turn.datastores().get(datastore) instanceof Datastore known
+                        && known.location() instanceof Datastore.Location.Ceph);
     }
 
     /** Some host says that the datastore refuses its renewals for lack of room. */

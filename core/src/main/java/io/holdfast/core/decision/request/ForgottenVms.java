@@ -91,7 +91,7 @@ final class ForgottenVms {
         forgetSnapshotsOfOtherDisks(vm);
     }
 
-    /** As when it was added, every host gets it. */
+    /** As when it was added, every host gets it. A local folder stays with the host that has it. */
     private void putBack(Datastore datastore) {
         if (turn.datastores().containsKey(datastore.id())) {
             return;
@@ -105,8 +105,10 @@ final class ForgottenVms {
         }
         turn.put(datastore);
         for (Host host : turn.hosts().values()) {
+            if (!datastore.onOneHost() || turn.health(host.id()).lease(datastore.id()) != null) {
             turn.put(host.withDatastores(Stream.concat(host.datastores().stream(), Stream.of(datastore.id()))
                     .toList()));
+            }
         }
     }
 
