@@ -30,6 +30,9 @@ echo "fetching a standard system"
 take '?essential' '?priority(required)' '?priority(important)' '?priority(standard)' openssh-server apparmor mdadm \
   linux-image-amd64 intel-microcode amd64-microcode grub-efi-amd64 grub-efi-amd64-signed shim-signed efibootmgr \
   systemd-timesyncd systemd-cryptsetup systemd-container systemd-resolved
+echo "fetching the system of the ISO"
+read -ra wanted <<<"$(xargs <"$home/packaging/iso/packages.txt")"
+take '?essential' apt "$packages"/holdfast-*_amd64.deb "${wanted[@]}"
 # It conflicts with the one for UEFI.
 take grub-pc
 apt autoclean

@@ -58,8 +58,8 @@ check_scripts() {
   done < <(find . \( -name target -o -name .tools -o -name .git -o -name node_modules -o -path ./console/dist \) -prune -o -type f \( -name '*.sh' -o -path ./holdfast -o -path ./.ci/run -o -path './*/src/main/dist/*' -o -path './packaging/debian/*' \) -print)
   for script in "${scripts[@]}"; do bash -n "$script" || return; done
   shellcheck -x -S warning "${scripts[@]}" || return
-  (cd collection && flake8 . ../packaging/guest && mypy --cache-dir "$TOOLS/mypy" -p plugins) || return
-  mypy --strict --cache-dir "$TOOLS/mypy" packaging/guest
+  (cd collection && flake8 . ../packaging/guest ../packaging/iso && mypy --cache-dir "$TOOLS/mypy" -p plugins) || return
+  mypy --strict --cache-dir "$TOOLS/mypy" packaging/guest packaging/iso/installer
 }
 
 console_stages() {

@@ -82,6 +82,7 @@ lab_packages() {
   esac
   case " $* " in " bench sites "*"--installed"*) echo installation ;; esac
   case " $* " in " bench setups "* | " run ceph-life "* | " run offline "* | " run two-hosts "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
+  case " $* " in " run iso "*) printf 'installation\nkvm\niso\n' ;; esac
   case " $* " in *[\ =]"outlets "*) echo outlets ;; esac
   case " $* " in *" --storage ceph "* | *" --storage=ceph "* | *" --pairs "* | " run remedies "*) echo ceph ;; esac
   case " $* " in *" --storage san "* | *" --storage=san "*) echo storage ;; esac
@@ -159,9 +160,16 @@ command_bench() {
 command_package() {
   local out=$HOLDFAST_HOME/target argument
   for argument; do
-    case $argument in --archive-only | --arm64 | --offline) ;; *) fail "$EXIT_USAGE" "package takes --offline, --arm64 and --archive-only, but not '$argument'." ;; esac
+    case $argument in --archive-only | --arm64 | --offline | --iso) ;; *) fail "$EXIT_USAGE" "package takes --offline, --iso, --arm64 and --archive-only, but not '$argument'." ;; esac
   done
+  if [[ " $* " = *" --iso "* ]]; then
+    [[ " $* " != *" --archive-only "* ]] || fail "$EXIT_USAGE" "the ISO needs the Debian packages." "Leave --archive-only out."
+    [ "$(id -u)" = 0 ] || fail "$EXIT_USAGE" "only root can make the ISO, because it installs a system." "Type it as root."
+    require_packages iso
+    set -- "$@" --offline
+  fi
   require_jdk
+  require_packages package
   build_console
   build cli manager supervisor agent
   mkdir -p "$out"
@@ -177,6 +185,11 @@ command_package() {
   if [[ " $* " = *" --offline "* ]]; then
     watched "Debian for a room without internet" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/offline.sh" "$out/packages" ||
       exit "$EXIT_FAILED"
+  fi
+  if [[ " $* " = *" --iso "* ]]; then
+    watched "installer ISO" "$TOOLS/log/package.log" last_line "$HOLDFAST_HOME/packaging/iso.sh" "$out/packages" "$out/holdfast.iso" ||
+      exit "$EXIT_FAILED"
+    say "$out/holdfast.iso: boot your servers from it (docs/guides/iso.md)"
   fi
   say "$out/packages: take this folder to your servers (docs/guides/installing.md)"
   package_automation
@@ -242,6 +255,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
   ./holdfast package           makes target/packages, Debian packages for your servers (docs/guides/installing.md);
                                also the provider for OpenTofu and the collection for Ansible; --arm64 adds ARM64;
                                --offline adds all that the servers need from Debian
+                               --iso also makes an installer for bare servers
   ./holdfast install           the programs on this machine: /opt/holdfast, systemd units; starts nothing (root)
 
 A JDK 25 is looked for in JAVA_HOME, on the PATH and in /usr/lib/jvm. Missing Debian packages are named, then installed

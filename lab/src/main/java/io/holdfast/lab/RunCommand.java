@@ -9,6 +9,7 @@ import io.holdfast.lab.everyday.SelftestStory;
 import io.holdfast.lab.failover.QualifyStory;
 import io.holdfast.lab.guests.RealGuestCommands;
 import io.holdfast.lab.guests.SharedDisksStory;
+import io.holdfast.lab.iso.IsoStory;
 import io.holdfast.lab.kvm.Arm64Story;
 import io.holdfast.lab.kvm.KvmStory;
 import io.holdfast.lab.kvm.PassthroughStory;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
             CephLifeStory.class,
             TwoHostsStory.class,
             OfflineStory.class,
+            IsoStory.class,
             HealingStory.class,
             KvmStory.class,
             NodesStory.class,

@@ -1,0 +1,130 @@
+package io.holdfast.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the ISO's installer decides before it touches a disk. {@code lab run iso} lets it install. */
+class IsoInstallerTest {
+    /** Prints the system disk and the network files of server1, or the refusal. */
+    private static final String DECIDE = """
+        import sys, answers, machine, network, questions
+        disks = [machine.Disk('/dev/sd' + letter, serial, 'SSD', gib << 30, state, labels)
+                 for letter, serial, gib, state, labels in [
+                     ('a', 'FULL', 99, 'data', tuple(sys.argv[2:])), ('b', 'S64FNE0R800001', 99, 'empty', ()),
+                     ('c', 'TWIN', 99, 'empty', ()), ('d', 'TWIN', 99, 'empty', ()), ('e', 'LUN', 99, 'unfit', ()),
+                     ('f', 'TINY', 8, 'empty', ()), ('g', 'STICK', 64, 'data', ('HF-ANSWERS',))]]
+        adapters = {f'eno{n}': f'aa:00:00:00:00:0{n}' for n in range(1, 5)}
+        questions.password_hash = lambda: '$6$' + 'x' * 86
+        try:
+            content = open(sys.argv[1], 'rb').read()
+            server = answers.choose(answers.read(content), 'cz2100001') if content else questions.server(disks, adapters)
+            print('installs on', machine.system_disk(server, disks).path)
+            for name, text in network.files(server, adapters).items():
+                print(name, *text.split())
+        except answers.Refusal as refusal:
+            print(refusal)
+        """;
+
+    private static final String DISK = "disk = S64FNE0R800001";
+
+    @TempDir
+    Path folder;
+
+    /** That of the guide. */
+    private static String example() throws IOException {
+        return Files.readString(Path.of("../docs/guides/iso.md")).replaceFirst("(?s).*```ini\n(.*?)```.*", "$1");
+    }
+
+    private String decide(String answers) throws Exception {
+        return decide(answers.getBytes(StandardCharsets.UTF_8), "", "");
+    }
+
+    private String decide(byte[] answers, String label, String typed) throws Exception {
+        Path file = Files.write(folder.resolve("answers.ini"), answers);
+        Process python = new ProcessBuilder("python3", "-B", "-c", DECIDE, file.toString(), label)
+                .directory(Path.of("../packaging/iso/installer").toFile())
+                .redirectInput(Files.writeString(folder.resolve("typed"), typed).toFile())
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(python.waitFor()).as(said).isZero();
+        return said;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "GB18030"})
+    void theGuidesFileWorksHoweverItWasSaved(String charset) throws Exception {
+        String text = (charset.startsWith("UTF") ? "\uFEFF" : "") + "# 机房\r\n" + example().replace("\n", " ; x\r\n");
+
+        assertThat(decide(text.getBytes(Charset.forName(charset)), "", ""))
+                .contains("installs on /dev/sdb", "Mode=active-backup")
+                .containsPattern("aa:00:00:00:00:01 .*Address=10.77.1.11/24 Gateway=10.77.1.1")
+                .containsPattern("aa:00:00:00:00:04 .*Bond=bond2")
+                .containsPattern("Name=bond2 .*Bridge=vmbr0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        gateway = 10.77.1.1  | gatway = 10.77.1.1   | line 6: there is no key 'gatway'
+        gateway = 10.77.1.1  | gateway = 10.77.9.1  | line 6: the gateway must be one address in 10.77.1.0/24
+        gateway = 10.77.1.1  | gateway 10.77.1.1    | line 6: write [SERVER]
+        10.77.1.12/24        | 10.77.1.12           | line 18: management is '10.77.1.12', but must be
+        10.77.1.12/24        | 10.77.1.11/24        | line 18: server2 has the same management as server1
+        CZ2100002            | cz2100001            | line 16: server2 has the same serial
+        CZ2100001            | CZ9                  | Add one with: serial = cz2100001
+        [server2]            | [server1]            | line 15: [server1] stands in line 8 already
+        role = manager       | serial = X           | line 10: 'serial' stands in line 9 already
+        ssh-key              | # ssh-key            | line 8: nobody could log in to server1
+        eno3 eno4            | eno3 eno9            | line 5: this server has no adapter eno9
+        eno3 eno4            | eno3 eno1            | line 5: two networks must have the same adapters
+        storage-adapters     | # storage-adapters   | line 13: storage needs storage-adapters or a storage-vlan
+        S64FNE0R800001       | /dev/sdb             | line 11: 0 disks have the serial number
+        S64FNE0R800001       | TWIN                 | line 11: 2 disks have the serial number
+        S64FNE0R800001       | FULL                 | line 11: /dev/sda has data
+        S64FNE0R800001       | LUN                  | line 11: /dev/sde is in use, not local
+        S64FNE0R800001       | TINY                 | line 11: /dev/sdf is in use, not local, or below 32 GiB
+        S64FNE0R800001       | STICK                | line 11: /dev/sdg is in use
+        """)
+    void aMistakeGetsItsLineAndItsReason(String right, String wrong, String refusal) throws Exception {
+        assertThat(decide(example().replace(right, wrong))).contains(refusal);
+    }
+
+    @Test
+    void onlyAPersonOverwritesAnInstallation() throws Exception {
+        String erasing = example().replace(DISK, "disk = FULL\nerase = yes");
+        assertThat(decide(erasing)).contains("installs on /dev/sda");
+        for (String answers : new String[] {erasing, example()}) {
+            assertThat(decide(answers.getBytes(StandardCharsets.UTF_8), "holdfast-root", ""))
+                    .startsWith("Holdfast is installed on /dev/sda already");
+        }
+
+        String typed = "\n\n/dev/sda\nyes\n\n10.77.1.11\n10.77.1.11/24\n" + "\n".repeat(6);
+        assertThat(decide(new byte[0], "holdfast-root", typed))
+                .contains("must be an IPv4 address with the length", "installs on /dev/sda")
+                .containsPattern("Name=vmbr0 .*Address=10.77.1.11/24");
+    }
+
+    @Test
+    void oneBondCarriesAllNetworks() throws Exception {
+        String answers = example()
+                .replace("eno1", "eno1, AA-00-00-00-00-02\nbond = lacp\nmanagement-vlan = 10")
+                .replace("storage-adapters = eno2", "storage-vlan = 20\nstorage-mtu = 9000")
+                .replace("guest-adapters", "#");
+
+        assertThat(decide(answers))
+                .contains("Mode=802.3ad LACPTransmitRate=fast")
+                .containsPattern("Name=bond0 .*MTUBytes=9000 .*Bridge=vmbr0 VLAN=management VLAN=storage")
+                .containsPattern("Name=management .*MTUBytes=1500 .*Address=10.77.1.11/24")
+                .containsPattern("00:02 .*MTUBytes=9000 .*Bond=bond0");
+    }
+}

@@ -1,0 +1,174 @@
+"""Reads the answer file: one section for each server, and [all] for what they share."""
+from __future__ import annotations
+
+import codecs
+import ipaddress
+import re
+from dataclasses import dataclass, field
+from typing import Callable
+
+SHARED = "all"
+NETWORKS = ("management", "storage", "guest")
+NAME = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+MAC = r"([0-9a-fA-F]{2}[:-]){5}[0-9a-fA-F]{2}"
+
+
+class Refusal(Exception):
+    """Says what is wrong, and what to do. No disk has been changed."""
+
+
+def matching(pattern: str, form: str) -> Callable[[str], None]:
+    def check(value: str) -> None:
+        if not re.fullmatch(pattern, value):
+            raise ValueError(form)
+    return check
+
+
+def host_address(value: str) -> None:
+    form = "an IPv4 address with the length of its prefix, such as 10.77.1.11/24"
+    try:
+        address = ipaddress.IPv4Interface(value)
+    except ValueError:
+        raise ValueError(form) from None
+    if address.ip in (address.network.network_address, address.network.broadcast_address):
+        raise ValueError(form)
+
+
+def addresses(value: str) -> None:
+    try:
+        for word in words(value):
+            ipaddress.IPv4Address(word)
+    except ValueError:
+        raise ValueError("IPv4 addresses, such as 10.77.1.1") from None
+
+
+def number(least: int, most: int) -> Callable[[str], None]:
+    def check(value: str) -> None:
+        if not re.fullmatch(r"[0-9]{1,5}", value) or not least <= int(value) <= most:
+            raise ValueError(f"a number from {least} to {most}")
+    return check
+
+
+def words(value: str) -> list[str]:
+    return [word for word in re.split(r"[\s,]+", value) if word]
+
+
+ADAPTERS = matching(r"[\w.:-]+([\s,]+[\w.:-]+)*", "names or MAC addresses of network adapters")
+CHECKS: dict[str, Callable[[str], None]] = {
+    "serial": matching(r".+", "the server's serial number"),
+    "role": matching(r"manager|host|witness", "manager, host or witness"),
+    "disk": matching(r".+", "the serial number of the system disk"),
+    "erase": matching(r"yes|no", "yes or no"),
+    "password-hash": matching(r"\$(5|6|y|2b)\$[./A-Za-z0-9$=]{40,}", "what 'openssl passwd -6' prints"),
+    "ssh-key": matching(r"(ssh|ecdsa|sk)-\S+ AAAA[A-Za-z0-9+/]{40,}=*( .*)?", "the line of a public ssh key"),
+    "management": host_address,
+    "storage": host_address,
+    "gateway": addresses,
+    "name-server": addresses,
+    "time-server": matching(r"[\w.-]+([\s,]+[\w.-]+)*", "names or addresses of time servers"),
+    "bond": matching(r"active-backup|lacp", "active-backup or lacp"),
+    "management-vlan": number(1, 4094),
+    "storage-vlan": number(1, 4094),
+    "storage-mtu": number(1280, 9216),
+    "management-adapters": ADAPTERS,
+    "storage-adapters": ADAPTERS,
+    "guest-adapters": ADAPTERS,
+}
+
+
+@dataclass
+class Server:
+    """The answers for one server. A line of 0 means that a person has typed them."""
+
+    name: str
+    line: int = 0
+    values: dict[str, str] = field(default_factory=dict)
+    lines: dict[str, int] = field(default_factory=dict)
+
+    def get(self, key: str, default: str = "") -> str:
+        return self.values.get(key, default)
+
+    def refuse(self, key: str, reason: str) -> Refusal:
+        line = self.lines.get(key, self.line)
+        return Refusal(f"line {line}: {reason}" if line else reason)
+
+    def put(self, key: str, value: str, line: int = 0) -> None:
+        if key not in CHECKS:
+            raise Refusal(f"line {line}: there is no key '{key}'. Choose from: {', '.join(CHECKS)}")
+        if line and key in self.values:
+            raise Refusal(f"line {line}: '{key}' stands in line {self.lines[key]} already. Remove one of them")
+        self.lines[key] = line
+        try:
+            CHECKS[key](value)
+        except ValueError as form:
+            shown = "wrong" if key == "password-hash" else f"'{value}'"
+            raise self.refuse(key, f"{key} is {shown}, but must be {form}") from None
+        self.values[key] = value
+
+    def check(self) -> None:
+        for key in ("disk", "management", "management-adapters"):
+            if key not in self.values:
+                raise self.refuse("", f"{self.name} has no '{key}'. Add it")
+        if not self.get("password-hash") and not self.get("ssh-key"):
+            raise self.refuse("", f"nobody could log in to {self.name}. Add password-hash or ssh-key")
+        management = ipaddress.IPv4Interface(self.values["management"])
+        gateway = words(self.get("gateway"))
+        if gateway and (len(gateway) > 1 or ipaddress.IPv4Address(gateway[0]) not in management.network):
+            raise self.refuse("gateway", f"the gateway must be one address in {management.network}")
+        if self.get("storage") and ipaddress.IPv4Interface(self.values["storage"]).network.overlaps(management.network):
+            raise self.refuse("storage", "storage needs a network of its own. Choose another, or leave it out")
+
+
+def decode(content: bytes) -> str:
+    """Windows' editors add a byte order mark, or write UTF-16. Only comments can have other letters than ASCII."""
+    if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return content.decode("utf-16", "replace")
+    return content.decode("utf-8-sig", "replace")
+
+
+def read(content: bytes) -> list[Server]:
+    """Checks the whole file, so that a mistake shows on the first server."""
+    sections: dict[str, Server] = {}
+    section = None
+    for line, raw in enumerate(re.split(r"\r\n|\r|\n", decode(content)), 1):
+        text = re.sub(r"(^|\s)[#;].*", "", raw).strip()
+        if heading := re.fullmatch(r"\[\s*(.*?)\s*]", text):
+            name = heading[1].lower()
+            if not re.fullmatch(NAME, name):
+                raise Refusal(f"line {line}: '{heading[1]}' is no host name. Use letters, digits and hyphens")
+            if name in sections:
+                raise Refusal(f"line {line}: [{name}] stands in line {sections[name].line} already. Rename one")
+            section = sections[name] = Server(name, line)
+        elif text and (section is None or "=" not in text):
+            raise Refusal(f"line {line}: write [SERVER] or [{SHARED}], and below it lines of the form KEY = VALUE")
+        elif text and section is not None:
+            key, value = text.split("=", 1)
+            section.put(key.strip().lower(), value.strip().strip("\"'"), line)
+    shared = sections.pop(SHARED, Server(SHARED))
+    servers = [Server(own.name, own.line, shared.values | own.values, shared.lines | own.lines)
+               for own in sections.values()]
+    if not servers:
+        raise Refusal("line 1: the file names no server. Add a section such as [server1]")
+    for server in servers:
+        if not server.get("serial"):
+            raise server.refuse("", f"{server.name} has no 'serial'. Add it")
+        server.check()
+    require_different(servers)
+    return servers
+
+
+def require_different(servers: list[Server]) -> None:
+    seen: dict[tuple[str, str], str] = {}
+    for server in servers:
+        for key in ("serial", "management", "storage"):
+            value = server.get(key).lower() if key == "serial" else server.get(key).split("/")[0]
+            first = seen.setdefault((key, value), server.name)
+            if value and first != server.name:
+                raise server.refuse(key, f"{server.name} has the same {key} as {first}. Give each its own")
+
+
+def choose(servers: list[Server], serial: str) -> Server:
+    for server in servers:
+        if server.get("serial").lower() == serial.lower():
+            return server
+    raise Refusal(f"no section has this server's serial number. Add one with: serial = {serial}")

@@ -1,0 +1,93 @@
+"""Turns a server's answers into files of systemd-networkd."""
+from __future__ import annotations
+
+import re
+
+from answers import MAC, NETWORKS, Server, words
+
+BRIDGE = "vmbr0"
+BONDS = {
+    "active-backup": "Mode=active-backup\nMIIMonitorSec=20ms\n",
+    "lacp": "Mode=802.3ad\nLACPTransmitRate=fast\nTransmitHashPolicy=layer3+4\nMIIMonitorSec=20ms\n",
+}
+
+
+def members(server: Server, network: str, adapters: dict[str, str]) -> tuple[str, ...]:
+    """The MAC addresses of a network's adapters. Without any of its own, it shares those of the management."""
+    key = f"{network}-adapters"
+    named = words(server.get(key) or server.get("management-adapters"))
+    if network == "guest" and (named == ["none"] or server.get("role") == "witness"):
+        return ()
+    found = {word.lower().replace("-", ":") if re.fullmatch(MAC, word) else adapters.get(word, word) for word in named}
+    if missing := sorted(found - set(adapters.values())):
+        known = ", ".join(f"{name} ({mac})" for name, mac in adapters.items())
+        raise server.refuse(key, f"this server has no adapter {missing[0]}. It has: {known}")
+    return tuple(sorted(found))
+
+
+class Links:
+    """The lines of each device's file, by its name. An adapter is named by its MAC address."""
+
+    def __init__(self) -> None:
+        self.devices: dict[str, str] = {}
+        self.settings: dict[str, list[str]] = {}
+        self.mtus: dict[str, int] = {}
+
+    def device(self, name: str, kind: str, more: str) -> str:
+        self.devices[name] = f"[NetDev]\nName={name}\nKind={kind}\n\n{more}"
+        return name
+
+    def add(self, link: str, *lines: str) -> None:
+        self.settings.setdefault(link, []).extend(lines)
+
+    def files(self) -> dict[str, str]:
+        files = {f"50-holdfast-{name}.netdev": text for name, text in self.devices.items()}
+        for link, lines in self.settings.items():
+            match = f"Name={link}" if link in self.devices else f"PermanentMACAddress={link}"
+            addressed = any(line.startswith("Address=") for line in lines)
+            # A reload would otherwise remove the virtual IP of a management pair.
+            kept = ["KeepConfiguration=static"] if addressed else []
+            files[f"50-holdfast-{link.replace(':', '')}.network"] = "\n".join([
+                "[Match]", match, "",
+                "[Link]", f"MTUBytes={self.mtus.get(link, 1500)}", f"RequiredForOnline={'yes' if addressed else 'no'}",
+                "", "[Network]", "LinkLocalAddressing=no", "IPv6AcceptRA=no", *kept, *lines, ""])
+        return files
+
+
+def files(server: Server, adapters: dict[str, str]) -> dict[str, str]:
+    """The content of each file by its name. adapters has the MAC address of each adapter by its name."""
+    groups = {network: members(server, network, adapters) for network in NETWORKS
+              if network == "guest" or server.get(network)}
+    links = Links()
+    uplinks: dict[tuple[str, ...], str] = {}
+    for network, group in groups.items():
+        if any(other != group and set(other) & set(group) for other in uplinks):
+            raise server.refuse(f"{network}-adapters", "two networks must have the same adapters, or none in common")
+        if group and group not in uplinks:
+            uplinks[group] = uplink(links, group, f"bond{len(uplinks)}", server.get("bond", "active-backup"))
+    if guests := groups.pop("guest"):
+        links.add(links.device(BRIDGE, "bridge", "[Bridge]\nSTP=no\n"))
+        links.add(uplinks[guests], f"Bridge={BRIDGE}")
+    taken: set[str] = set()
+    for network, group in groups.items():
+        link = BRIDGE if group == guests else uplinks[group]
+        if vlan := server.get(f"{network}-vlan"):
+            link = links.device(network, "vlan", f"[VLAN]\nId={int(vlan)}\n")
+            links.add(uplinks[group], f"VLAN={link}")
+        if (place := f"{group} {int(vlan or 0)}") in taken:
+            raise server.refuse(network, "storage needs storage-adapters or a storage-vlan of its own")
+        taken.add(place)
+        links.add(link, f"Address={server.get(network)}")
+        if network == "management" and server.get("gateway"):
+            links.add(link, f"Gateway={server.get('gateway')}")
+        for carrier in (link, uplinks[group], *group):
+            links.mtus[carrier] = max(links.mtus.get(carrier, 0), int(server.get(f"{network}-mtu", "1500")))
+    return links.files()
+
+
+def uplink(links: Links, group: tuple[str, ...], bond: str, mode: str) -> str:
+    if len(group) == 1:
+        return group[0]
+    for adapter in group:
+        links.add(adapter, f"Bond={bond}")
+    return links.device(bond, "bond", "[Bond]\n" + BONDS[mode])
