@@ -302,6 +302,7 @@ const answers = {
       };
     }),
   },
+  "/clusters/{cluster}/host-networks": { hosts: [] },
   "/clusters/{cluster}/switches": {
     items: [
       {

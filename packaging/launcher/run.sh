@@ -81,7 +81,7 @@ lab_packages() {
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;
   esac
   case " $* " in " bench sites "*"--installed"*) echo installation ;; esac
-  case " $* " in " bench setups "* | " run ceph-life "* | " run offline "* | " run two-hosts "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
+  case " $* " in " bench setups "* | " run ceph-life "* | " run offline "* | " run two-hosts "* | " run host-networks "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
   case " $* " in " run iso "*) printf 'installation\nkvm\niso\n' ;; esac
   case " $* " in *[\ =]"outlets "*) echo outlets ;; esac
   case " $* " in *" --storage ceph "* | *" --storage=ceph "* | *" --pairs "* | " run remedies "*) echo ceph ;; esac
@@ -243,7 +243,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
                    drill, balance
       services     service, verify
       machines     vm, template, folder, snapshot, volume, image, import, wave, rule, policy, search
-      cluster      cluster, host, qualify, selftest, datastore, switch, port-group, device
+      cluster      cluster, host, qualify, selftest, datastore, switch, port-group, host-network, device
       backups      repository, vm-backup, vm-backup-policy, site-backup
       second site  peer-site, replica, recovery-plan
       management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, encryption, notify, support

@@ -25,6 +25,7 @@ export const elsewhere = {
   ),
   "deviceActions POST /hosts/{host}/actions/label-devices": "needs devices: MoreButtonsTest",
   "SwitchOverButton POST /management/switch-over": "needs a pair: PairConsoleTest",
+  "HostNetworks PUT /clusters/{cluster}/host-networks": "needs hosts from the ISO: network/pages.test.tsx",
   "IsolationDialog POST /hosts/{host}/confirm-isolation": "needs a dead host: hostActions.test.tsx",
   "Unverified POST /vms/{vm}/actions/accept": "needs a restored manager: Unverified.test.tsx",
 };

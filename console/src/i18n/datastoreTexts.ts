@@ -183,7 +183,10 @@ export const datastoresZh = {
     unknown: "SMART：未知",
   },
   inPlace: "副本完整度",
-  witness: { ok: "数据由两台主机存放，见证节点响应正常。", silent: "见证节点无响应。任何一台主机故障都会使数据存储停止服务。" },
+  witness: {
+    ok: "数据由两台主机存放，见证节点响应正常。",
+    silent: "见证节点无响应。任何一台主机故障都会使数据存储停止服务。",
+  },
   stretch: { "both-sites": "延伸模式：两个站点都保存有数据。", "one-site": "延伸模式：一个站点已失联或仍在同步。" },
   recovery: "正在恢复，每秒 {{rate}}",
   chapUsername: "CHAP 用户",

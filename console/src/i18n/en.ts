@@ -7,7 +7,7 @@ import { devicesEn } from "./deviceTexts";
 import { encryptionEn } from "./encryptionTexts";
 import { frameEn } from "./frameTexts";
 import { listEn } from "./listTexts";
-import { networksEn, policyEn } from "./networkTexts";
+import { hostNetworksEn, networksEn, policyEn } from "./networkTexts";
 import { passthroughEn } from "./passthroughTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
@@ -119,6 +119,7 @@ export const en = {
   backups: backupsEn,
   datastores: datastoresEn,
   networks: networksEn,
+  hostNetworks: hostNetworksEn,
   policy: policyEn,
   light: { ok: "OK", degraded: "Degraded", fault: "Fault", unknown: "Unknown" },
   plane: { management: "Management", storage: "Storage", business: "VM traffic", power: "Power" },

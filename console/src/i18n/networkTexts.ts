@@ -149,3 +149,51 @@ export const policyZh: typeof policyEn = {
   save: "保存",
   discard: "放弃更改",
 };
+
+export const hostNetworksEn = {
+  title: "Host networks",
+  none: "The networks of these hosts were set up by hand, and Holdfast leaves them alone.",
+  edit: "Edit the profile",
+  again: "Apply the profile again",
+  begun: "The hosts get the profile one by one. The task list shows the progress.",
+  explained:
+    "Two or more adapters make a bond. For a host with other adapters, write HOST:NAME. Each host is emptied by live migration and tries the change. If it then cannot reach the others, it rolls back, and no further host is changed.",
+  state: "State",
+  applied: "As in the profile",
+  differs: "Differs",
+  applying: "Being changed",
+  manual: "Set up by hand",
+  unknown: "No answer",
+  management: "Management network",
+  storage: "Storage network",
+  migration: "Migration network",
+  guest: "Bridge for VMs",
+  adapters: "Adapters",
+  vlan: "VLAN (0: untagged)",
+  addresses: "Subnet or address range",
+  gateway: "Gateway",
+};
+
+export const hostNetworksZh: typeof hostNetworksEn = {
+  title: "主机网络",
+  none: "这些主机的网络是手动配置的，Holdfast 不会更改它们。",
+  edit: "编辑配置",
+  again: "重新应用配置",
+  begun: "正在逐台主机应用配置，进度见任务列表。",
+  explained:
+    "两块或更多网卡会组成一个绑定。网卡名称不同的主机请写成 HOST:NAME。每台主机先通过热迁移清空，再试用更改。如果它因此无法访问其他主机，就会自动回滚，其余主机不再更改。",
+  state: "状态",
+  applied: "与配置一致",
+  differs: "与配置不符",
+  applying: "正在更改",
+  manual: "手动配置",
+  unknown: "无响应",
+  management: "管理网络",
+  storage: "存储网络",
+  migration: "迁移网络",
+  guest: "虚拟机网桥",
+  adapters: "网卡",
+  vlan: "VLAN（0 表示不带标签）",
+  addresses: "子网或地址范围",
+  gateway: "网关",
+};

@@ -8,7 +8,7 @@ import type { Texts } from "./en";
 import { encryptionZh } from "./encryptionTexts";
 import { frameZh } from "./frameTexts";
 import { listZh } from "./listTexts";
-import { networksZh, policyZh } from "./networkTexts";
+import { hostNetworksZh, networksZh, policyZh } from "./networkTexts";
 import { passthroughZh } from "./passthroughTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
@@ -120,6 +120,7 @@ export const zh: Texts = {
   backups: backupsZh,
   datastores: datastoresZh,
   networks: networksZh,
+  hostNetworks: hostNetworksZh,
   policy: policyZh,
   light: { ok: "正常", degraded: "降级", fault: "故障", unknown: "未知" },
   plane: { management: "管理网络", storage: "存储网络", business: "业务网络", power: "电源" },

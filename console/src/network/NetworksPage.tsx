@@ -11,6 +11,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { PageOfCluster } from "../readiness/PageOfCluster";
 import "../common/panel.css";
+import { HostNetworks } from "./HostNetworks";
 import { NetworkTable } from "./NetworkTable";
 import { switchesQuery } from "./networks";
 import { SwitchDialog } from "./SwitchDialog";
@@ -19,7 +20,7 @@ import { SwitchDrawing } from "./SwitchDrawing";
 /** Without a definition, the switch is removed. */
 type Change = { name: string; definition?: Schemas["SwitchDefinition"] };
 
-/** The networks of a cluster, and its distributed switches. */
+/** The networks of a cluster, its distributed switches, and its hosts' own networks. */
 export function NetworksPage() {
   return <PageOfCluster title={useWords().t("page.networks")} Content={Networks} />;
 }
@@ -32,6 +33,10 @@ function Networks({ cluster }: { cluster: string }) {
       <section>
         <h2>{words.t("networkPage.switches")}</h2>
         <Switches cluster={cluster} />
+      </section>
+      <section>
+        <h2>{words.t("hostNetworks.title")}</h2>
+        <HostNetworks cluster={cluster} />
       </section>
     </div>
   );

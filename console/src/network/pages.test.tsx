@@ -4,6 +4,7 @@ import { client } from "../api/client";
 import { show } from "../testing/render";
 import { reference } from "../testing/samples";
 import { BridgeState } from "./BridgeState";
+import { HostNetworks } from "./HostNetworks";
 import { Switches } from "./NetworksPage";
 import { PolicyTable } from "./PolicyPage";
 
@@ -35,6 +36,27 @@ it("a switch shows its cables, and an edit keeps its rules and revision", patien
   fireEvent.click(await find("Apply"));
   await vi.waitFor(() => expect(put).toHaveBeenCalled(), patient);
   expect(put.mock.calls[0]?.[1]).toMatchObject({ body: { revision: 7, portGroups: [{ ...group, vlan: 30 }] } });
+});
+
+it("the host networks show a failure, and an edit keeps the other networks and the revision", patient, async () => {
+  const management = { role: "management", adapters: ["eno1", "eno2"], vlan: 10, mtu: 1500, addresses: "10.0.0.0/24" };
+  const storage = { ...management, role: "storage", vlan: 21, addresses: "10.0.2.0/24" };
+  answer("GET", {
+    profile: { revision: 3, bond: "lacp", gateway: "", networks: [management, storage] },
+    failure: { code: "x", arguments: [], text: { en: "Host host1 has not kept the change", zh: "" } },
+    hosts: [{ name: "host1", state: "differs", networks: [management] }],
+  });
+  const put = answer("PUT", {});
+  await show(<HostNetworks cluster="c1" />);
+  await find("Host host1 has not kept the change");
+  await find("eno1 + eno2 · VLAN 10 · MTU 1500");
+  fireEvent.click(await find("Edit the profile"));
+  fireEvent.change(await screen.findByDisplayValue("21", {}, patient), { target: { value: "20" } });
+  fireEvent.click(await find("Apply"));
+  await vi.waitFor(() => expect(put).toHaveBeenCalled(), patient);
+  expect(put.mock.calls[0]?.[1]).toMatchObject({
+    body: { revision: 3, bond: "lacp", networks: [management, { ...storage, vlan: 20 }] },
+  });
 });
 
 it("a broken bridge says what to do", patient, async () => {

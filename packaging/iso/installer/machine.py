@@ -43,7 +43,9 @@ def disks() -> list[Disk]:
 
 
 def adapters() -> dict[str, str]:
-    return {link.name: (link / "address").read_text().strip()
+    """The MAC address of each adapter by its name, or that name where the address is new at each boot."""
+    return {link.name: link.name if (link / "addr_assign_type").read_text().strip() == "1"
+            else (link / "address").read_text().strip()
             for link in sorted(Path("/sys/class/net").iterdir()) if (link / "device").exists()}
 
 

@@ -1,6 +1,7 @@
 """Turns a server's answers into files of systemd-networkd."""
 from __future__ import annotations
 
+import hashlib
 import re
 
 from answers import MAC, NETWORKS, Server, words
@@ -26,7 +27,7 @@ def members(server: Server, network: str, adapters: dict[str, str]) -> tuple[str
 
 
 class Links:
-    """The lines of each device's file, by its name. An adapter is named by its MAC address."""
+    """The lines of each device's file, by its name. An adapter is named by its MAC address, unless that is random."""
 
     def __init__(self) -> None:
         self.devices: dict[str, str] = {}
@@ -43,10 +44,12 @@ class Links:
     def files(self) -> dict[str, str]:
         files = {f"50-holdfast-{name}.netdev": text for name, text in self.devices.items()}
         for link, lines in self.settings.items():
-            match = f"Name={link}" if link in self.devices else f"PermanentMACAddress={link}"
+            match = f"PermanentMACAddress={link}" if ":" in link else f"Name={link}"
             addressed = any(line.startswith("Address=") for line in lines)
             # A reload would otherwise remove the virtual IP of a management pair.
             kept = ["KeepConfiguration=static"] if addressed else []
+            # A distributed switch may have it as its uplink.
+            kept += [] if any(line.startswith(("Bond=", "Bridge=")) for line in lines) else ["KeepMaster=yes"]
             files[f"50-holdfast-{link.replace(':', '')}.network"] = "\n".join([
                 "[Match]", match, "",
                 "[Link]", f"MTUBytes={self.mtus.get(link, 1500)}", f"RequiredForOnline={'yes' if addressed else 'no'}",
@@ -69,6 +72,7 @@ def files(server: Server, adapters: dict[str, str]) -> dict[str, str]:
         links.add(links.device(BRIDGE, "bridge", "[Bridge]\nSTP=no\n"))
         links.add(uplinks[guests], f"Bridge={BRIDGE}")
     taken: set[str] = set()
+    tops = {"guest": (guests, BRIDGE)} if guests else {}
     for network, group in groups.items():
         link = BRIDGE if group == guests else uplinks[group]
         if vlan := server.get(f"{network}-vlan"):
@@ -77,12 +81,28 @@ def files(server: Server, adapters: dict[str, str]) -> dict[str, str]:
         if (place := f"{group} {int(vlan or 0)}") in taken:
             raise server.refuse(network, "storage needs storage-adapters or a storage-vlan of its own")
         taken.add(place)
+        tops[network] = (group, link)
         links.add(link, f"Address={server.get(network)}")
         if network == "management" and server.get("gateway"):
             links.add(link, f"Gateway={server.get('gateway')}")
         for carrier in (link, uplinks[group], *group):
             links.mtus[carrier] = max(links.mtus.get(carrier, 0), int(server.get(f"{network}-mtu", "1500")))
-    return links.files()
+    made = links.files()
+    return made | {"50-holdfast.properties": source(server, made, {
+        network: (group, links.mtus.get(link, 1500)) for network, (group, link) in tops.items()})}
+
+
+def source(server: Server, made: dict[str, str], networks: dict[str, tuple[tuple[str, ...], int]]) -> str:
+    """What the files were made of. By this the agent knows that a cluster's profile may change them."""
+    checksum = hashlib.sha256("".join(f"{name}\n{made[name]}" for name in sorted(made)).encode()).hexdigest()
+    bonded = any(len(group) > 1 for group, _ in networks.values())
+    lines = ["# Holdfast leaves the networks alone once its files here are edited.", f"checksum={checksum}",
+             f"bond={server.get('bond', 'active-backup') if bonded else 'active-backup'}",
+             f"gateway={server.get('gateway')}"]
+    for network, (group, mtu) in networks.items():
+        lines += [f"{network}.adapters={' '.join(group)}", f"{network}.vlan={int(server.get(f'{network}-vlan', '0'))}",
+                  f"{network}.mtu={mtu}", f"{network}.link-mtu={mtu}", f"{network}.address={server.get(network)}"]
+    return "\n".join(lines) + "\n"
 
 
 def uplink(links: Links, group: tuple[str, ...], bond: str, mode: str) -> str:

@@ -891,6 +891,33 @@ paths:
       responses:
         '202': {description: It is listed until every host has taken it down, content: {application/json: {schema: {$ref: '#/components/schemas/Switch'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/host-networks:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: getHostNetworks
+      x-role: viewer
+      x-scope: cluster
+      summary: The profile of the host networks, and what each host has
+      responses:
+        '200': {description: Host networks, content: {application/json: {schema: {$ref: '#/components/schemas/HostNetworks'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: putHostNetworks
+      x-role: administrator
+      x-scope: cluster
+      summary: Store the profile, and bring it to the hosts
+      description: |
+        Every host checks it first. After the answer, each host that differs is emptied by live migration and tries the change.
+        A host that fails rolls back, and the task stops with `failure`. Send the profile again to go on, or after a host has joined.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NetworkProfile'}
+            example: {bond: lacp, networks: [{role: management, adapters: [eno1, eno2], vlan: 10, addresses: 10.0.0.0/24}]}
+      responses:
+        '202': {description: Stored, content: {application/json: {schema: {$ref: '#/components/schemas/HostNetworks'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/rules:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     get:
@@ -6027,6 +6054,39 @@ components:
               ageMillis: {type: integer, description: 'Age of the host''s own lease when it was last reported; -1: never renewed'}
               lastWriteMillis: {type: integer}
               error: {type: [string, 'null']}
+    NetworkProfile:
+      type: object
+      required: [networks]
+      properties:
+        revision: {type: integer, format: int64, description: 'If given, the profile must still have this revision. 0: none is stored, and this one shows what the hosts have'}
+        bond: {type: string, enum: [active-backup, lacp], description: 'Of every bond. Left out: active-backup'}
+        gateway: {type: string, description: 'In the management network; empty: none'}
+        networks: {type: array, items: {$ref: '#/components/schemas/ProfileNetwork'}}
+    ProfileNetwork:
+      type: object
+      required: [role, adapters]
+      properties:
+        role: {type: string, enum: [management, storage, migration, guest], description: The guest network is the bridge vmbr0}
+        adapters: {type: array, items: {type: string}, description: 'Two or more make a bond. A host that has entries of the form HOST:NAME takes only those'}
+        vlan: {type: integer, description: '1 to 4094; 0: untagged'}
+        mtu: {type: integer, description: '1280 to 9216; left out: 1500'}
+        addresses: {type: string, description: 'A subnet such as `10.0.9.0/24`, or a range in it such as `10.0.9.11-10.0.9.99/24` for hosts that have no address there'}
+    HostNetworks:
+      type: object
+      required: [hosts]
+      properties:
+        profile: {$ref: '#/components/schemas/NetworkProfile'}
+        taskId: {type: string, description: The change that is under way}
+        failure: {$ref: '#/components/schemas/Text'}
+        hosts:
+          type: array
+          items:
+            type: object
+            required: [name, state, networks]
+            properties:
+              name: {type: string}
+              state: {type: string, enum: [applied, differs, applying, manual, unknown], description: 'manual: it was set up by hand, and is left alone'}
+              networks: {type: array, items: {$ref: '#/components/schemas/ProfileNetwork'}, description: With the host's own address}
     SwitchDefinition:
       type: object
       required: [uplinks]

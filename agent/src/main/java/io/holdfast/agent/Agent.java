@@ -32,6 +32,7 @@ import io.holdfast.agent.link.SlotReports;
 import io.holdfast.agent.link.StateDisk;
 import io.holdfast.agent.link.SupportReport;
 import io.holdfast.agent.link.VmCopies;
+import io.holdfast.agent.network.HostNetworks;
 import io.holdfast.agent.network.Switches;
 import io.holdfast.agent.passthrough.Device;
 import io.holdfast.agent.qualify.Measurements;
@@ -99,6 +100,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -157,6 +159,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final GuestProbes probes;
     private final UsageMeter liveUsage;
     private final Switches switches;
+    private final HostNetworks hostNetworks;
     private final MigrationTarget target;
     private final MigrationSource source;
     private final Measurements measurements;
@@ -275,11 +278,9 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         probes = new GuestProbes(localRuns, hypervisor);
         liveUsage = new UsageMeter(localRuns, configuration.libvirtUri());
         thinDisks = new ThinDisks(parts, Workers.bounded("thin", ThinDisks.WORKERS));
-        switches = new Switches(
-                configuration.stateDirectory(),
-                links::linked,
-                to -> channels != null && channels.reachesAnew(to),
-                this::changed);
+        Predicate<String> reachable = to -> channels != null && channels.reachesAnew(to);
+        switches = new Switches(configuration.stateDirectory(), links::linked, reachable, this::changed);
+        hostNetworks = new HostNetworks(configuration.stateDirectory(), links::linked, reachable);
         networks = new Networks(
                 configuration.hostId(), welcomes, links, switches, hardware, localRuns, hypervisor, this::changed);
         target = new MigrationTarget(parts, networks::broken);
@@ -482,6 +483,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case RESUME_VM -> migrations.work(vmWorkers, resume -> tracking.resume(resume, target::resume));
             case CANCEL_MIGRATION -> migrations.work(endWorkers, source::cancel);
             case CHANGE_SWITCH -> new Work(diskWorkers, switches::carryOut);
+            case CHANGE_HOST_NETWORKS -> new Work(diskWorkers, hostNetworks::carryOut);
             case CHANGE_DISC -> new Work(vmWorkers, vms::changeDisc);
             case REPLICATE -> new Work(orderWorker, replication::replicate);
             case RECEIVE_REPLICA -> new Work(graceWorkers, replication::receive);

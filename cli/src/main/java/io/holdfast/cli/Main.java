@@ -39,6 +39,7 @@ import io.holdfast.cli.monitoring.StatusCommand;
 import io.holdfast.cli.monitoring.SupportCommands;
 import io.holdfast.cli.monitoring.ThresholdCommands;
 import io.holdfast.cli.monitoring.VerifyCommand;
+import io.holdfast.cli.network.HostNetworkCommands;
 import io.holdfast.cli.network.PortGroupCommands;
 import io.holdfast.cli.network.SwitchCommands;
 import io.holdfast.cli.output.Terminal;
@@ -167,6 +168,7 @@ public final class Main {
         commands.put("datastore", () -> new DatastoreCommands(root));
         commands.put("switch", () -> new SwitchCommands(root));
         commands.put("port-group", () -> new PortGroupCommands(root));
+        commands.put("host-network", () -> new HostNetworkCommands(root));
         commands.put("volume", () -> new VolumeCommands(root));
         commands.put("image", () -> new ImageCommands(root));
         commands.put("import", () -> new ImportCommand(root));

@@ -64,7 +64,8 @@ class IsoInstallerTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "GB18030"})
     void theGuidesFileWorksHoweverItWasSaved(String charset) throws Exception {
-        String text = (charset.startsWith("UTF") ? "\uFEFF" : "") + "# 机房\r\n" + example().replace("\n", " ; x\r\n");
+        String text = (charset.startsWith("UTF") ? "\uFEFF" : "") + "# 机房\r\n"
+                + example().replace("\n", " ; x\r\n");
 
         assertThat(decide(text.getBytes(Charset.forName(charset)), "", ""))
                 .contains("installs on /dev/sdb", "Mode=active-backup")

@@ -43,7 +43,9 @@ class PoolDisksTest {
 
     @Test
     void twoReplicasInAHostAreRebuiltOnlyOnItsThirdDisk() {
-        assertThat(heldWithTwoPerHost("a:down a:70 b:70 b:70")).as("nowhere to rebuild").isEmpty();
+        assertThat(heldWithTwoPerHost("a:down a:70 b:70 b:70"))
+                .as("nowhere to rebuild")
+                .isEmpty();
         assertThat(heldWithTwoPerHost("a:down a:down b:70 b:70")).isEmpty();
         assertThat(heldWithTwoPerHost("a:down a:40 a:40 b:60 b:60")).isEmpty();
         assertThat(heldWithTwoPerHost("a:down a:60 a:60 b:20 b:20")).containsExactly(0);

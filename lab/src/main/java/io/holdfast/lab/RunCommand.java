@@ -17,6 +17,7 @@ import io.holdfast.lab.management.HealingStory;
 import io.holdfast.lab.management.NodesStory;
 import io.holdfast.lab.planes.PlanesBench;
 import io.holdfast.lab.setups.CephLifeStory;
+import io.holdfast.lab.setups.HostNetworksStory;
 import io.holdfast.lab.setups.OfflineStory;
 import io.holdfast.lab.setups.TwoHostsStory;
 import picocli.CommandLine.Command;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Command;
             CephLifeStory.class,
             TwoHostsStory.class,
             OfflineStory.class,
+            HostNetworksStory.class,
             IsoStory.class,
             HealingStory.class,
             KvmStory.class,

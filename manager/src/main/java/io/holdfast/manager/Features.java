@@ -27,6 +27,8 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.healing.Healer;
 import io.holdfast.manager.history.HistoryFeature;
 import io.holdfast.manager.history.StoryRoutes;
+import io.holdfast.manager.hostnetworks.ProfileRoutes;
+import io.holdfast.manager.hostnetworks.Profiles;
 import io.holdfast.manager.hosts.HostsFeature;
 import io.holdfast.manager.http.Gate;
 import io.holdfast.manager.http.RestServer;
@@ -117,7 +119,9 @@ record Features(
         EncryptionFeature.add(frame, lockedKeys, leading::offer);
         ClustersFeature.add(frame, leading::createCluster);
         CephWatch ceph = DatastoresFeature.add(frame);
-        HostsFeature.add(frame, monitor, arbiter, ceph, authority, advertised);
+        Profiles profiles = new Profiles(frame);
+        HostsFeature.add(frame, monitor, arbiter, ceph, authority, advertised, profiles::requireNotChanging);
+        ProfileRoutes.add(frame, profiles, ceph, management, leading::handOver);
         RepositoryClient repositories = new RepositoryClient(
                 frame.clusters(), frame.calls(), frame.box(), frame.keys(), backupRecords, frame.workers());
         RemoteDisks remotes = new RemoteDisks(frame, imports);

@@ -48,7 +48,10 @@ class SmallClusterRoutesTest {
                 .setDataServed(true);
         pool.getSmallBuilder().setWitnessed(hosts == 2);
         for (int id = 0; id < 2 * hosts; id++) {
-            pool.addOsds(CephOsd.newBuilder().setId(id).setHost("host" + (1 + id / 2)).setUp(true));
+            pool.addOsds(CephOsd.newBuilder()
+                    .setId(id)
+                    .setHost("host" + (1 + id / 2))
+                    .setUp(true));
         }
         return pool;
     }
@@ -68,11 +71,16 @@ class SmallClusterRoutesTest {
     @Test
     void aLocalFolderStaysWithItsHostAndProtectsNothing() {
         build(1);
-        assertThat(manager.post("/datastores", LOCAL).body().path("local").asBoolean()).isTrue();
-        assertThat(manager.post("/hosts", "{\"name\": \"late\", \"address\": \"10.0.1.99\"}").status()).isEqualTo(201);
+        assertThat(manager.post("/datastores", LOCAL).body().path("local").asBoolean())
+                .isTrue();
+        assertThat(manager.post("/hosts", "{\"name\": \"late\", \"address\": \"10.0.1.99\"}")
+                        .status())
+                .isEqualTo(201);
 
         assertThat(manager.get("/datastores/trial").body().path("hosts")).hasSize(1);
-        assertThat(manager.post("/datastores", LOCAL.replace("trial", "other").replace("vms", "more")).body().toString())
+        assertThat(manager.post("/datastores", LOCAL.replace("trial", "other").replace("vms", "more"))
+                        .body()
+                        .toString())
                 .contains("local-folder");
     }
 
@@ -96,14 +104,21 @@ class SmallClusterRoutesTest {
         assertThat(manager.post("/datastores", POOL).status()).isEqualTo(201);
 
         assertThat(alarms(without(2))).contains("Only host1 has");
-        assertThat(alarms(pool(2).setRedundancyReduced(true).setDegradedShare(0.1))).contains("Only host1 has");
-        assertThat(alarms(without(1).setDataServed(false))).contains("Only host1 has").doesNotContain("old-data");
+        assertThat(alarms(pool(2).setRedundancyReduced(true).setDegradedShare(0.1)))
+                .contains("Only host1 has");
+        assertThat(alarms(without(1).setDataServed(false)))
+                .contains("Only host1 has")
+                .doesNotContain("old-data");
         assertThat(alarms(without(1).setDataServed(false).setDataMissing(true)))
                 .contains("Only host1 has", "The current data is on host1");
 
         CephStatus.Builder withoutWitness = pool(2).setRedundancyReduced(true);
         withoutWitness.getSmallBuilder().setWitnessSilent(true);
         assertThat(alarms(withoutWitness)).contains("alarm-ceph-witness").doesNotContain("only-copy", "old-data");
-        assertThat(manager.get("/datastores/fast").body().at("/cephStatus/witness").asText()).isEqualTo("silent");
+        assertThat(manager.get("/datastores/fast")
+                        .body()
+                        .at("/cephStatus/witness")
+                        .asText())
+                .isEqualTo("silent");
     }
 }

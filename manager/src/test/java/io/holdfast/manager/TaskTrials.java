@@ -115,6 +115,7 @@ final class TaskTrials {
             case CLUSTER_SHUTDOWN -> clusterShutdown();
             case CLUSTER_START -> clusterStart();
             case SWITCH_ROLLOUT -> rollout();
+            case HOST_NETWORKS -> hostNetworks();
             case DRILL -> drill();
             case QUALIFY -> qualify();
             case IMPORT -> importUploaded();
@@ -435,6 +436,16 @@ final class TaskTrials {
                         "{" + revision + "'uplinks': ['eno3'], 'portGroups': [{'name': '" + world.name() + "'}]}")
                 .then(() ->
                         assertThat(world.get(path).findValuesAsText("state")).containsExactly("applied", "applied"));
+    }
+
+    private Trial hostNetworks() {
+        tidy();
+        world.cluster.host("host2").ownNetworks.installFromIso(2);
+        String path = "/clusters/default/host-networks";
+        String profile = "{'networks': [{'role': 'management', 'adapters': ['eno2'], 'addresses': '10.0.0.0/24'}]}";
+        return new Trial(_ -> world.send("PUT", path, profile), false, _ -> {}, () -> {}, "done", true)
+                .then(() ->
+                        assertThat(world.get(path).findValuesAsText("state")).containsExactly("manual", "applied"));
     }
 
     private Trial drill() {

@@ -214,6 +214,7 @@ final class TwinHost {
     }
 
     final TwinSwitches switches = new TwinSwitches();
+    final TwinNetworks ownNetworks = new TwinNetworks();
 
     volatile BiConsumer<Measure, CommandResult.Builder> measures = (_, result) -> result.getMeasuredBuilder()
             .setMedianMicros(400)
@@ -356,6 +357,7 @@ final class TwinHost {
         }
         switch (command.getKindCase()) {
             case CHANGE_SWITCH -> switches.carryOut(command.getChangeSwitch(), result);
+            case CHANGE_HOST_NETWORKS -> ownNetworks.carryOut(command.getChangeHostNetworks(), result);
             case GUARD_RUN -> result.getGuardBuilder().setGeneration(boot).setHeldUntilNanos(Long.MAX_VALUE);
             case PROBE_GUEST -> {
                 world.guestCommands.add(command.getProbeGuest().getCommandList());

@@ -149,6 +149,11 @@ final class VmTrials {
     }
 
     private static void networks(Trials trials) {
+        trials.then(typist -> typist.cluster.host("host2").ownNetworks.installFromIso(2));
+        trials.type("host-network set migration --vlan 40 --addresses 10.0.9.11-10.0.9.99/24", "default");
+        trials.type("host-network show", "10.0.9.11/24", "host1", "eno1");
+        trials.type("host-network apply", "default");
+        trials.type("host-network remove migration", "default");
         trials.type("switch create vms --uplinks eno3,eno4", "vms");
         trials.type("switch set vms --mtu 9000", "vms");
         trials.type("port-group add vms office --vlan 20", "vms");

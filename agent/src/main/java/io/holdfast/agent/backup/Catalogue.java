@@ -7,6 +7,7 @@ import com.google.gson.stream.JsonReader;
 import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
+import io.holdfast.protocol.disk.Sha256;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Network cards as Linux shows them, and whether a switch may take them. */
@@ -14,6 +17,9 @@ final class Cards {
 
     /** The master of every port of the kernel's datapath, whatever its bridge. */
     static final String OPEN_VSWITCH = "ovs-system";
+
+    private static final String UPPER = "upper_";
+    private static final Pattern VLAN_ID = Pattern.compile(" vlan protocol \\S+ id (\\d+) ");
 
     private Cards() {}
 
@@ -63,7 +69,10 @@ final class Cards {
                 .isEmpty();
     }
 
-    /** A card that joins a switch stops serving everything else, so a card that serves anything is refused. */
+    /**
+     * A card that joins a switch stops serving everything else but its VLAN devices, which Linux serves first. So a
+     * card that serves anything else is refused.
+     */
     static void requireFree(String card, OvsDatabase database) throws IOException {
         if (!exists(card)) {
             throw new IOException("it has no network card " + card + ", only " + String.join(", ", names(ALL)));
@@ -76,13 +85,31 @@ final class Cards {
             throw new IOException(card + " belongs to another switch; choose a free card");
         }
         for (String entry : names(ALL.resolve(card))) {
-            if (entry.startsWith("upper_")) {
-                throw new IOException(card + " carries " + entry.substring("upper_".length()) + "; choose a free card");
+            if (entry.startsWith(UPPER) && !isVlan(entry.substring(UPPER.length()))) {
+                throw new IOException(card + " carries " + entry.substring(UPPER.length()) + "; choose a free card");
             }
             if (entry.equals("bridge") || card.equals("lo")) {
                 throw new IOException(card + " is no network card");
             }
         }
+    }
+
+    private static boolean isVlan(String device) {
+        return text(ALL, device, "uevent").contains("DEVTYPE=vlan");
+    }
+
+    /** The VLANs for which the host has a device of its own on this card. */
+    static Set<Integer> vlans(String card) throws IOException {
+        Set<Integer> all = new TreeSet<>();
+        for (String entry : exists(card) ? names(ALL.resolve(card)) : List.<String>of()) {
+            String device = entry.startsWith(UPPER) ? entry.substring(UPPER.length()) : "";
+            if (!device.isEmpty() && isVlan(device)) {
+                VLAN_ID.matcher(Programs.run("ip", "-d", "-o", "link", "show", "dev", device))
+                        .results()
+                        .forEach(found -> all.add(Integer.valueOf(found.group(1))));
+            }
+        }
+        return all;
     }
 
     /** A card without a link does not know its speed, and is left out. */

@@ -65,7 +65,8 @@ final class SwitchScript {
                 .toList();
     }
 
-    static String between(SwitchConfig from, SwitchConfig to, String datapath) {
+    /** @param shared the host has VLANs of its own on the uplink, so the switch leaves its MTU alone */
+    static String between(SwitchConfig from, SwitchConfig to, String datapath, boolean shared) {
         SwitchScript script = new SwitchScript(datapath);
         for (PortGroupConfig group : leaving(from, to)) {
             script.add("--if-exists del-br", group.getBridge());
@@ -77,7 +78,7 @@ final class SwitchScript {
             script.addBridge(bridge(to), to.getMtu());
             String stored = Base64.getUrlEncoder().withoutPadding().encodeToString(to.toByteArray());
             script.add("br-set-external-id", bridge(to), OvsDatabase.CONFIG, stored);
-            script.addUplinks(from, to);
+            script.addUplinks(from, to, shared);
             to.getPortGroupsList().forEach(group -> script.addPortGroup(to, group));
         }
         script.text.append('\n');
@@ -96,7 +97,7 @@ final class SwitchScript {
         add("set Interface", name, "mtu_request=" + mtu);
     }
 
-    private void addUplinks(SwitchConfig from, SwitchConfig to) {
+    private void addUplinks(SwitchConfig from, SwitchConfig to, boolean shared) {
         if (from.getUplinksCount() > 0 && !from.getUplinksList().equals(to.getUplinksList())) {
             add("--if-exists del-port", uplinkPort(from));
         }
@@ -111,7 +112,7 @@ final class SwitchScript {
                     to.getLacp() ? "bond_mode=balance-tcp lacp=active" : "bond_mode=active-backup lacp=off",
                     "other_config:lacp-time=fast other_config:lacp-fallback-ab=true");
         }
-        to.getUplinksList().forEach(card -> add("set Interface", card, "mtu_request=" + to.getMtu()));
+        to.getUplinksList().forEach(card -> add("set Interface", card, "mtu_request=" + (shared ? "[]" : to.getMtu())));
     }
 
     private void addPortGroup(SwitchConfig to, PortGroupConfig group) {

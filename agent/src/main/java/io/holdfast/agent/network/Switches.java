@@ -281,6 +281,9 @@ public final class Switches implements Runnable {
             Cards.requireFree(card, database);
             Cards.requireSameSpeed(wanted.getUplinksList());
         }
+        for (String card : wanted.getUplinksList()) {
+            SharedUplink.require(wanted, card, Cards.vlans(card), Cards.number(card, "mtu"));
+        }
         for (PortGroupConfig group : SwitchScript.leaving(present, wanted)) {
             if (database.guests(group.getBridge()).stream().anyMatch(guest -> Cards.exists(guest.text("name")))) {
                 throw new IOException("a virtual machine still uses port group " + group.getName() + "; stop it");
@@ -322,7 +325,8 @@ public final class Switches implements Runnable {
         OvsDatabase database = check(wanted);
         SwitchConfig present = database.switchNamed(wanted.getName());
         tryCards(present, wanted, true);
-        StringBuilder rollback = new StringBuilder(SwitchScript.between(wanted, present, database.datapath()));
+        StringBuilder rollback =
+                new StringBuilder(SwitchScript.between(wanted, present, database.datapath(), SharedUplink.of(present)));
         for (String card : newCards(present, wanted)) {
             String state = Uplinks.of(card).adminUp() ? " up" : " down";
             rollback.append(SwitchScript.setLink(card, "mtu " + Cards.number(card, "mtu") + state));
@@ -332,7 +336,9 @@ public final class Switches implements Runnable {
         held = watch.sight();
         try {
             Path script = timer.apply(
-                    SwitchScript.between(present, wanted, database.datapath()), rollback.toString(), seconds);
+                    SwitchScript.between(present, wanted, database.datapath(), SharedUplink.of(wanted)),
+                    rollback.toString(),
+                    seconds);
             awaitWorking(present, wanted, connected, deadline);
             pending = new Pending(wanted, script);
         } catch (IOException failure) {
@@ -389,7 +395,7 @@ public final class Switches implements Runnable {
             }
         }
         for (String card : wanted.getUplinksList()) {
-            if (Cards.exists(card) && Cards.number(card, "mtu") != wanted.getMtu()) {
+            if (Cards.exists(card) && Cards.number(card, "mtu") != wanted.getMtu() && !SharedUplink.of(wanted)) {
                 throw new IOException(card + " does not take the MTU " + wanted.getMtu());
             }
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.agent.testing.Releases;
 import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.RepositoryAccess;
+import io.holdfast.protocol.disk.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

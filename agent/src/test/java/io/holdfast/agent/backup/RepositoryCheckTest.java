@@ -11,6 +11,7 @@ import io.holdfast.protocol.agent.PinBackup;
 import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.RepositoryAccess;
 import io.holdfast.protocol.agent.RepositoryDamage;
+import io.holdfast.protocol.disk.Sha256;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -26,8 +26,7 @@ record CephShape(CephCluster ceph, Map<String, Integer> disks, boolean wasSmall)
             // Not the sum, because the named disks may be those that it has.
             disks.merge(host.name(), host.disks().size(), Math::max);
         }
-        return new CephShape(
-                ceph, disks, !ceph.stretched() && (small || (!osds.isEmpty() && CephWitness.isIn(ceph))));
+        return new CephShape(ceph, disks, !ceph.stretched() && (small || (!osds.isEmpty() && CephWitness.isIn(ceph))));
     }
 
     static CephShape of(CephCluster ceph, Api.Datastore datastore) throws IOException {

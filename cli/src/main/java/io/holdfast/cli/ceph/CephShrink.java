@@ -127,9 +127,13 @@ public final class CephShrink {
             plan.refuse("ceph.smallStays", name);
             return;
         }
-        for (Osd leaver : all.stream().filter(this::leaves).filter(each -> !each.host().isEmpty()).toList()) {
-            List<Osd> beside =
-                    all.stream().filter(each -> each.host().equals(leaver.host())).toList();
+        for (Osd leaver : all.stream()
+                .filter(this::leaves)
+                .filter(each -> !each.host().isEmpty())
+                .toList()) {
+            List<Osd> beside = all.stream()
+                    .filter(each -> each.host().equals(leaver.host()))
+                    .toList();
             checkRest(beside, CephShape.PER_HOST, Osd::id, "ceph.tooFewDisks", plan);
         }
     }

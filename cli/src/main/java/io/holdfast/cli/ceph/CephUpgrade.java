@@ -58,7 +58,11 @@ public final class CephUpgrade {
                 }
                 ceph.lookAtMembers(datastore);
                 if (!plan.refused()) {
-                    all.add(new CephUpgrade(session, ceph, CephShape.isSmall(datastore) && datastore.cephStatus().replicas() == CephShape.PER_HOST));
+                    all.add(new CephUpgrade(
+                            session,
+                            ceph,
+                            CephShape.isSmall(datastore)
+                                    && datastore.cephStatus().replicas() == CephShape.PER_HOST));
                 }
             }
         }

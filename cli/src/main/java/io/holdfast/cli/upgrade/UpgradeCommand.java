@@ -331,7 +331,8 @@ public final class UpgradeCommand implements Callable<Integer> {
             for (Api.ReadinessCheck check :
                     session.api().read("/readiness", Api.Readiness::new).checks()) {
                 // No other host can read the lease of a single server.
-                boolean matters = WELL.contains(check.topic()) && !(check.code().equals("lease-unread") && isAlone(session));
+                boolean matters =
+                        WELL.contains(check.topic()) && !(check.code().equals("lease-unread") && isAlone(session));
                 if (check.state().equals("problem") && matters) {
                     result.add((check.hasHost() ? check.host() : check.cluster()).name() + ": "
                             + session.words().text(check.text()));
@@ -347,8 +348,7 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
 
     private static boolean isAlone(Session session) {
-        return session.api().read("/hosts", Api.ListHostsAnswer::new).items().size()
-                == 1;
+        return session.api().read("/hosts", Api.ListHostsAnswer::new).items().size() == 1;
     }
 
     private void manager(Session session, UpgradePackages packages, Progress.Step step) throws IOException {

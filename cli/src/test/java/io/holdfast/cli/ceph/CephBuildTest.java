@@ -118,7 +118,12 @@ class CephBuildTest {
         answer("survey1", "= member fast host1\n= fsid f\n= network 203.0.113.0/24");
         answer("monitors", json("= monitors {'fsid':'f','mons':[" + monitors + "]}"));
         server.text("PATCH /datastores/fast", 200, "{}")
-                .text("GET /datastores/fast", 200, json("{'name':'fast','cluster':{'id':'c'},'ceph':{'fsid':'f'},'cephStatus':{'failureDomain':'osd','osds':[" + osds + "]}}"));
+                .text(
+                        "GET /datastores/fast",
+                        200,
+                        json(
+                                "{'name':'fast','cluster':{'id':'c'},'ceph':{'fsid':'f'},'cephStatus':{'failureDomain':'osd','osds':["
+                                        + osds + "]}}"));
     }
 
     @Test

@@ -66,7 +66,8 @@ public record StorageSight(int served, int waiting, boolean divided, List<String
         Set<DatastoreId> renewed = new HashSet<>();
         boolean divided = false;
         for (DatastoreId datastore : state.datastores().keySet()) {
-            Set<String> using = sitesWhere(state, side, (host, _) -> host.datastores().contains(datastore));
+            Set<String> using =
+                    sitesWhere(state, side, (host, _) -> host.datastores().contains(datastore));
             Set<String> renewing = sitesWhere(state, side, (_, health) -> health.renews(datastore));
             if (using.size() > 1) {
                 stretched.add(datastore);
@@ -91,7 +92,8 @@ public record StorageSight(int served, int waiting, boolean divided, List<String
         return new StorageSight(served, waiting, divided, waiting == 0 ? List.of() : List.copyOf(sites.keySet()));
     }
 
-    private static Set<String> sitesWhere(State state, Function<Host, String> side, BiPredicate<Host, HostHealth> test) {
+    private static Set<String> sitesWhere(
+            State state, Function<Host, String> side, BiPredicate<Host, HostHealth> test) {
         return state.hosts().values().stream()
                 .filter(host -> !side.apply(host).isEmpty()
                         && state.health().get(host.id()) instanceof HostHealth health

@@ -26,7 +26,7 @@ public final class InstalledWalk {
     /** Fetches and builds what the story needs. The lab itself has no network for that. */
     public static void prepare() {
         ReferenceCluster.prepare(Setup.NFS);
-        WalkServers.fetchOpenVswitch();
+        ReferenceCluster.fetchOpenVswitch();
     }
 
     /** Returns the exit code. */

@@ -31,8 +31,6 @@ final class WalkServers implements Servers {
     private static final String PROFILE = "array";
     static final String SETTINGS = "--lease-profile " + PROFILE + " --start-timeout-millis 300000";
 
-    private static final String OPEN_VSWITCH = ".tools/lab/open-vswitch.tar";
-
     /** Each server has it as {@code /mnt/backup}. */
     private static final Path FOLDER = LabPaths.INSIDE.root().resolve("backup");
 
@@ -53,17 +51,6 @@ final class WalkServers implements Servers {
         Path base = ReferenceCluster.base(Programs.here());
         return new DebianServer(
                 number, base.resolve("ready") + ":" + base.resolve("clean"), LabPaths.INSIDE, fabric, PROFILE);
-    }
-
-    static void fetchOpenVswitch() {
-        Programs programs = Programs.here();
-        Shell.patiently(List.of(
-                "bash",
-                programs.home()
-                        .resolve("lab/src/main/resources/io/holdfast/lab/walk/open-vswitch.sh")
-                        .toString(),
-                ReferenceCluster.base(programs).toString(),
-                programs.home().resolve(OPEN_VSWITCH).toString()));
     }
 
     /** The VM of the NFS server ends with the calling thread. */
@@ -194,7 +181,10 @@ final class WalkServers implements Servers {
 
     @Override
     public void addOpenVswitch(String adapter) {
-        Shell.run("cp", Programs.here().home().resolve(OPEN_VSWITCH).toString(), FOLDER.toString());
+        Shell.run(
+                "cp",
+                Programs.here().home().resolve(ReferenceCluster.OPEN_VSWITCH).toString(),
+                FOLDER.toString());
         // The only folder that the server shares with its hypervisor.
         server.type("cp /mnt/backup/open-vswitch.tar /var/log/libvirt/qemu/");
         server.typeOnHypervisor("""

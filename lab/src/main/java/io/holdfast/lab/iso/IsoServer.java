@@ -35,7 +35,8 @@ final class IsoServer implements AutoCloseable {
         this.folder = folder;
         this.number = number;
         Shell.run("cp", FIRMWARE.formatted("VARS"), file("vars").toString());
-        Shell.run("truncate", "-s", "40G", file("data").toString(), file("system").toString());
+        Shell.run(
+                "truncate", "-s", "40G", file("data").toString(), file("system").toString());
         // A journal that needs a replay, which even a read-only mount would write.
         Shell.run("mkfs.ext4", "-q", "-L", "ledgers", file("data").toString(), "64M");
         Shell.run("debugfs", "-w", "-R", "feature needs_recovery", file("data").toString());
@@ -74,7 +75,8 @@ final class IsoServer implements AutoCloseable {
         // An emulated Linux is much faster with an old processor, and with programs that stay at their addresses. The
         // old processor also shows that the packages need nothing of the one that built them.
         command.addAll(List.of("-cpu", "qemu64,-svm,+ssse3,+sse4.1,+sse4.2,+popcnt,+aes,+pclmulqdq"));
-        command.addAll(List.of("-smbios", "type=11,value=io.systemd.credential:sysctl.extra=kernel.randomize_va_space=0"));
+        command.addAll(
+                List.of("-smbios", "type=11,value=io.systemd.credential:sysctl.extra=kernel.randomize_va_space=0"));
         command.addAll(List.of("-serial", "file:" + file("console")));
         command.addAll(List.of("-drive", "if=pflash,format=raw,readonly=on,file=" + FIRMWARE.formatted("CODE")));
         command.addAll(List.of("-drive", "if=pflash,format=raw,file=" + file("vars")));

@@ -90,8 +90,12 @@ public final class IsoStory implements Callable<Integer> {
             figures.put("isoMebibytes", Files.size(iso) >> 20);
             String text = ANSWERS.formatted(
                     Files.readString(folder.resolve("key.pub")).strip(),
-                    first.mac(1), first.mac(2), first.mac(3),
-                    second.mac(1), second.mac(2), second.mac(3));
+                    first.mac(1),
+                    first.mac(2),
+                    first.mac(3),
+                    second.mac(1),
+                    second.mac(2),
+                    second.mac(3));
             Path answers = volume(folder, "good", text);
             Path wrong = volume(folder, "wrong", text.replace("SYSTEM2", "SYSTEM9"));
             List<String> data = List.of(first.fingerprint("data"), second.fingerprint("data"));
@@ -159,10 +163,13 @@ public final class IsoStory implements Callable<Integer> {
     private static String compare(IsoServer first, IsoServer second) {
         second.await("ip -o address show storage | grep 10.77.2.12; grep -x 9000 /sys/class/net/storage/mtu");
         second.type("test $(wc -w </sys/class/net/bond1/bonding/slaves) = 2; test ! -e /var/lib/holdfast-manager");
-        List<String> ofFirst = first.await(IDENTITY).lines().filter(line -> !line.isBlank()).toList();
+        List<String> ofFirst =
+                first.await(IDENTITY).lines().filter(line -> !line.isBlank()).toList();
         List<String> ofSecond = second.type(IDENTITY).lines().toList();
         LabException.require(Collections.disjoint(ofFirst, ofSecond), "the servers share: " + ofFirst + ofSecond);
-        LabException.require(first.console().contains("Booting `Start the installed system'"), "server1 has not booted by way of the ISO");
+        LabException.require(
+                first.console().contains("Booting `Start the installed system'"),
+                "server1 has not booted by way of the ISO");
         List.of(first, second).forEach(server -> server.type("grep -F '[integrity]' /sys/kernel/security/lockdown"));
         return ofFirst.size() + " keys and ids differ; Secure Boot is on";
     }
@@ -182,6 +189,7 @@ public final class IsoStory implements Callable<Integer> {
             """.formatted(guest));
         server.await("grep -ah ACK /var/log/libvirt/qemu/*");
         return "it writes, confined by "
-                + server.type("grep -o '^libvirt-.*enforce)' /proc/$(pgrep -of qemu-system)/attr/current").strip();
+                + server.type("grep -o '^libvirt-.*enforce)' /proc/$(pgrep -of qemu-system)/attr/current")
+                        .strip();
     }
 }

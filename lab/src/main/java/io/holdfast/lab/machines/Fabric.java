@@ -99,7 +99,8 @@ public final class Fabric {
     /** Isolated ports reach all others, but not each other. */
     public void isolate(String machine, boolean on, Network... networks) {
         batch(Arrays.stream(networks)
-                .map(network -> "link set " + network.port(machine) + " type bridge_slave isolated " + (on ? "on" : "off"))
+                .map(network ->
+                        "link set " + network.port(machine) + " type bridge_slave isolated " + (on ? "on" : "off"))
                 .toList());
     }
 

@@ -39,13 +39,16 @@ import java.util.stream.Stream;
 
 /**
  * A {@link Setup} on three clean Debian 13 servers with Redfish BMCs. It is built by typing the manual's commands. The
- * first two servers are the management pair, and the third has the arbiter. On {@code two} that is the witness, {@code server4}.
+ * first two servers are the management pair, and the third has the arbiter. On {@code two} that is the witness,
+ * {@code server4}.
  */
 public final class ReferenceCluster {
     /** As on the page about the pair. */
     static final String VIRTUAL_IP = "10.77.1.10";
 
     public static final long LIMIT_MILLIS = 300_000;
+
+    public static final String OPEN_VSWITCH = ".tools/lab/open-vswitch.tar";
 
     private static final Path SMALL_PAGE = Path.of("docs/guides/small-clusters.md");
     private static final int WITNESS = 4;
@@ -63,6 +66,7 @@ public final class ReferenceCluster {
                             "nfs-common",
                             "user-mode-linux",
                             "kmod",
+                            "iputils-ping",
                             "restic",
                             "fuse3"))
             .toList();
@@ -94,6 +98,11 @@ public final class ReferenceCluster {
             return false;
         }
 
+        /** On {@code nfs}, the first server only manages, and the other two are the hypervisors. */
+        default boolean managerApart() {
+            return false;
+        }
+
         default void addDisks(LoopDisks disks, DebianServer server) {
             disks.add(server, "sdb");
         }
@@ -110,7 +119,8 @@ public final class ReferenceCluster {
         this.variant = variant;
         this.setup = setup;
         servers = IntStream.rangeClosed(1, WITNESS)
-                .filter(number -> number < 3 || (number == WITNESS ? setup == Setup.TWO : setup != Setup.TWO || variant.grows()))
+                .filter(number ->
+                        number < 3 || (number == WITNESS ? setup == Setup.TWO : setup != Setup.TWO || variant.grows()))
                 .mapToObj(this::newServer)
                 .toList();
     }
@@ -135,6 +145,18 @@ public final class ReferenceCluster {
         }
     }
 
+    /** Packs its files into {@link #OPEN_VSWITCH}. */
+    public static void fetchOpenVswitch() {
+        Programs programs = Programs.here();
+        Shell.patiently(List.of(
+                "bash",
+                programs.home()
+                        .resolve("lab/src/main/resources/io/holdfast/lab/walk/open-vswitch.sh")
+                        .toString(),
+                base(programs).toString(),
+                programs.home().resolve(OPEN_VSWITCH).toString()));
+    }
+
     public static Path base(Programs programs) {
         return programs.home().resolve(".tools/lab/debian/trixie-setups");
     }
@@ -153,6 +175,10 @@ public final class ReferenceCluster {
             Cluster.step(progress, servers.size() + " servers with Debian 13", _ -> boot());
             if (setup == Setup.TWO) {
                 buildSmall(progress);
+                return;
+            }
+            if (variant.managerApart()) {
+                buildApart(progress);
                 return;
             }
             blocks(Path.of(Installation.PAGE)).stream()
@@ -175,6 +201,17 @@ public final class ReferenceCluster {
                 return "all are well";
             });
         }
+    }
+
+    private void buildApart(Progress progress) {
+        blocks(Path.of(Installation.PAGE)).stream()
+                .filter(block -> block.text().contains("install.sh"))
+                .forEach(block -> type(progress, block));
+        client = new ManagerClient(first().address(), true);
+        takeRootKey();
+        first().type("systemctl stop holdfast-agent.path holdfast-agent; holdfast host remove server1");
+        Cluster.step(progress, "a kernel for each hypervisor", _ -> addKernels());
+        addNfs(progress);
     }
 
     private void buildSmall(Progress progress) {
@@ -200,10 +237,13 @@ public final class ReferenceCluster {
     /** Types that server's block of the installation page, with a new code. */
     String join(DebianServer server) {
         if (joined.size() > 1) {
-            typist.type(new ManualPage.Block(Optional.empty(), List.of(first().name()), Optional.empty(), "holdfast setup"), name -> server(name)::type);
+            typist.type(
+                    new ManualPage.Block(Optional.empty(), List.of(first().name()), Optional.empty(), "holdfast setup"),
+                    name -> server(name)::type);
         }
         blocks(Path.of(Installation.PAGE)).stream()
-                .filter(block -> block.text().contains("install.sh") && block.machines().contains(server.name()))
+                .filter(block ->
+                        block.text().contains("install.sh") && block.machines().contains(server.name()))
                 .forEach(block -> typist.type(block, name -> server(name)::type));
         joined.add(server);
         return "done";
@@ -290,7 +330,10 @@ public final class ReferenceCluster {
                                 && host.agent().libvirtConnected()),
                 "the agents do not connect");
         return "Linux "
-                + first().typeOnHypervisor("aa-enabled --quiet; uname -r").strip() + ", with AppArmor";
+                + hypervisors()
+                        .getFirst()
+                        .typeOnHypervisor("aa-enabled --quiet; uname -r")
+                        .strip() + ", with AppArmor";
     }
 
     private void addNfs(Progress progress) {
@@ -335,7 +378,8 @@ public final class ReferenceCluster {
                 "not every host is well and holds its lease");
         await(this::storageWell, "the storage has not all its replicas or paths");
         awaitPair();
-        (setup == Setup.TWO ? joined : servers).forEach(server -> client.post("/hosts/" + server.name() + "/actions/lift-hold", Map.of()));
+        (setup == Setup.TWO ? joined : servers)
+                .forEach(server -> client.post("/hosts/" + server.name() + "/actions/lift-hold", Map.of()));
     }
 
     private void awaitPair() {
@@ -407,7 +451,8 @@ public final class ReferenceCluster {
         return servers.stream()
                 .filter(server -> server.name().equals(name.replace("host", "server")))
                 .findFirst()
-                .orElseThrow(() -> new LabException("there is no '" + name + "'; choose " + servers.stream().map(DebianServer::name).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new LabException("there is no '" + name + "'; choose "
+                        + servers.stream().map(DebianServer::name).collect(Collectors.joining(", "))));
     }
 
     Setup setup() {
@@ -420,6 +465,9 @@ public final class ReferenceCluster {
 
     /** The servers that have the datastore, and run guests. */
     List<DebianServer> hypervisors() {
+        if (variant.managerApart()) {
+            return servers.subList(1, 3);
+        }
         return setup == Setup.TWO ? joined : setup.needsOwnKernel() ? servers.subList(0, 2) : servers;
     }
 

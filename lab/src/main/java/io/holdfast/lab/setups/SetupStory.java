@@ -88,7 +88,8 @@ abstract class SetupStory implements Callable<Integer>, ReferenceCluster.Variant
             LabException.require(
                     guests.timeline(home).overlappingBoots().isEmpty(), SetupGuests.vm(home) + " has run twice");
             LabException.require(
- restartsGuests() || guests.timeline(home).bootsAfter(began).isEmpty(), SetupGuests.vm(home) + " has restarted");
+                    restartsGuests() || guests.timeline(home).bootsAfter(began).isEmpty(),
+                    SetupGuests.vm(home) + " has restarted");
             writes += check.records();
         }
         figures.put("writesChecked", writes);

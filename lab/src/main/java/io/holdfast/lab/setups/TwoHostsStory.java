@@ -107,7 +107,8 @@ public final class TwoHostsStory extends SetupStory {
         cluster.hypervisors().forEach(host -> host.isolate(true));
         cluster.await(
                 () -> cluster.hypervisors().stream()
-                        .anyMatch(home -> !guests.timeline(home).bootsAfter(began).isEmpty()),
+                        .anyMatch(
+                                home -> !guests.timeline(home).bootsAfter(began).isEmpty()),
                 "no guest restarts");
         boolean firstWon = guests.timeline(cluster.first()).bootsAfter(began).isEmpty();
         DebianServer winner = cluster.hypervisors().get(firstWon ? 0 : 1);
@@ -133,7 +134,8 @@ public final class TwoHostsStory extends SetupStory {
     }
 
     /** The database of the second host stays current, so a manager leads there. */
-    private static String oldData(ReferenceCluster cluster, SetupGuests guests, DebianServer current, DebianServer old) {
+    private static String oldData(
+            ReferenceCluster cluster, SetupGuests guests, DebianServer current, DebianServer old) {
         mend(cluster, guests);
         long began = SetupGuests.now();
         old.type("systemctl stop ceph-osd.target");

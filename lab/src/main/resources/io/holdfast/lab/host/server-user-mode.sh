@@ -12,6 +12,8 @@ self=/usr/local/sbin/lab-kernel disk=/var/lib/lab-kernel.img address=10.77.1.$((
 link=02:77:00:00:09:0$n
 # See tcp-diag.sh. Only a server whose guests are to be parked on NFS has it.
 tcp_diag=/root/tcp_diag.ko
+# A server that has this script runs no management services, and leaves its networks to systemd-networkd.
+switch=/root/lab-switch.sh
 # These ports belong to the outer part: ssh, those of its own connections, and those of a management node.
 outer_ports='22 32768-48999 3306 4444 4567-4568 7430-7433 7443 7480'
 HYPERVISOR=(holdfast-agent.path holdfast-{agent,agentd,keeper}.service {libvirtd,virtlogd}{.service,.socket,-admin.socket}
@@ -61,6 +63,10 @@ X
   only_in uml "${HYPERVISOR[@]}"
   only_in container "${MANAGEMENT[@]}" "${UNUSED[@]}"
   systemctl enable --quiet lab-kernel lab-inside
+  if [ -e $switch ]; then
+    only_in uml systemd-networkd{.service,.socket,-wait-online.service} openvswitch-switch.service
+    systemctl enable --quiet systemd-networkd openvswitch-switch
+  fi
   printf 'Port 22\nPort 2222\nUsePAM no\n' >/etc/ssh/sshd_config.d/lab.conf
   # The servers share the layer in which open-iscsi has made up its name.
   echo "InitiatorName=iqn.2026-11.com.example:server$n" >/etc/iscsi/initiatorname.iscsi
@@ -106,10 +112,14 @@ link set tap2 master storage up
 tuntap add tap3 mode tap
 link set tap3 master vmbr0 up
 X
-  echo 1 >/proc/sys/net/ipv4/ip_forward
-  share_address tap1 '32768 48999'
-  for port in $outer_ports; do ip rule add pref 1 to "$address" dport "$port" lookup local; done
-  ip rule add pref 2 to "$address" dport 1-65534 lookup 7
+  if [ -e $switch ]; then
+    bash $switch outside "$n"
+  else
+    echo 1 >/proc/sys/net/ipv4/ip_forward
+    share_address tap1 '32768 48999'
+    for port in $outer_ports; do ip rule add pref 1 to "$address" dport "$port" lookup local; done
+    ip rule add pref 2 to "$address" dport 1-65534 lookup 7
+  fi
   mapfile -t cores < <(taskset --cpu-list --pid $$ | sed 's/.* //; s/,/\n/g' | awk -F- '{ for (n = $1; n <= $NF; n++) print n }')
   # All services of the hypervisor share this one session's part of the processor.
   { echo -3 >/proc/self/autogroup; } 2>/dev/null || true
@@ -120,10 +130,8 @@ X
     "initcall_blacklist=$left_out" quiet con=null con0=null,fd:2 ssl=null ssl0=null,fd:3 3<>/dev/watchdog
 }
 
-prepare_inside() {
+set_up_networks() {
   local port
-  echo /usr/lib/qmp-reads.so >/etc/ld.so.preload
-  [ ! -e $tcp_diag ] || insmod $tcp_diag
   ip -batch - <<X
 link set eth0 name eno1
 link set eth1 name eno2
@@ -137,6 +145,12 @@ addr add 10.77.3.$((10 + n))/24 dev vmbr0
 X
   share_address eno1 '50000 60999'
   for port in $outer_ports; do ip rule add pref 1 to "$address" dport "$port" lookup 7; done
+}
+
+prepare_inside() {
+  echo /usr/lib/qmp-reads.so >/etc/ld.so.preload
+  [ ! -e $tcp_diag ] || insmod $tcp_diag
+  if [ -e $switch ]; then bash $switch inside "$n"; else set_up_networks; fi
   # What a guest has acknowledged on its console must outlast the power.
   mount -t hostfs none /var/log/libvirt/qemu
   # The server's watchdog is at the other end of the serial line.

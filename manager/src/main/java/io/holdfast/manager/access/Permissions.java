@@ -196,6 +196,8 @@ public final class Permissions {
             viewer            GET    /clusters/{cluster}/switches/{switch}           cluster
             administrator     PUT    /clusters/{cluster}/switches/{switch}           cluster  one
             administrator     DELETE /clusters/{cluster}/switches/{switch}           cluster  one
+            viewer            GET    /clusters/{cluster}/host-networks               cluster
+            administrator     PUT    /clusters/{cluster}/host-networks               cluster  one
             viewer            GET    /hosts                                          cluster
             administrator     POST   /hosts                                                   one
             viewer            GET    /hosts/{host}                                   cluster

@@ -68,7 +68,8 @@ public record RestoreSteps(VolumeMaker volumes, HostCalls hosts, ReadinessDesk r
     static Datastore datastore(State state, String name) {
         return state.datastores().values().stream()
                 .filter(each -> !(each.location() instanceof Datastore.Location.Iscsi))
-                .max(Comparator.comparing((Datastore each) -> each.name().equals(name)).thenComparing(each -> !each.onOneHost()))
+                .max(Comparator.comparing((Datastore each) -> each.name().equals(name))
+                        .thenComparing(each -> !each.onOneHost()))
                 .orElseThrow(() -> ProblemException.of(ProblemText.RESTORE_TARGET));
     }
 

@@ -205,7 +205,10 @@ public final class CephWatch {
             inRepair = redundant ? null : new DiskWatch(requests).inRepair(state, datastore, status);
         }
         return new StorageHosts(
-                lastServing.getOrDefault(datastore.id(), state.hosts().keySet()), redundant, inRepair, onOneHost ? datastore.id() : null);
+                lastServing.getOrDefault(datastore.id(), state.hosts().keySet()),
+                redundant,
+                inRepair,
+                onOneHost ? datastore.id() : null);
     }
 
     /** Hosts are found by their addresses and by their names. */

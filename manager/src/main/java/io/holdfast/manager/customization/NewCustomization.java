@@ -123,7 +123,9 @@ public record NewCustomization(Customization customization, Map<String, String> 
                 .map(disk -> state.datastores().get(disk.datastore()))
                 .filter(Objects::nonNull)
                 .filter(datastore -> isDirectory(datastore) || datastore.location() instanceof Datastore.Location.Ceph);
-        return Stream.concat(own, state.datastores().values().stream().filter(each -> isDirectory(each) && !each.onOneHost()))
+        return Stream.concat(
+                        own,
+                        state.datastores().values().stream().filter(each -> isDirectory(each) && !each.onOneHost()))
                 .findFirst()
                 .orElseThrow(() -> ProblemException.about(FIELD, TemplateProblem.CUSTOMIZATION_NO_DATASTORE))
                 .id();

@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Maintenance or the shutdown of a host, until no VM is left on it. The reference is how many there were. */
-final class DrainTask implements Follower {
+public final class DrainTask implements Follower {
     static NewTask of(TaskKind kind, State state, Host host) {
         return NewTask.of(
                 kind, Task.Subject.of(host), "", state.liveOn(host.id()).size());
@@ -43,17 +44,21 @@ final class DrainTask implements Follower {
             return task.takenBack(TaskText.OVERTAKEN.of());
         }
         int all = Integer.parseInt(task.references().getFirst());
-        Words stuck = left.stream()
+        return Progress.running(TaskText.VMS_LEFT.of(left.size()))
+                .at(all - left.size(), all)
+                .noting(stuck(state, host))
+                .cancellableIf(maintenance);
+    }
+
+    /** Why a VM does not leave this host; null: none has an alarm. */
+    public static @Nullable Words stuck(State state, HostId host) {
+        return state.liveOn(host).stream()
                 .flatMap(vm -> Stream.of(Message.ALARM_MOVE, Message.ALARM_SHUTDOWN_IGNORED)
                         .map(each -> state.alarms().get(each.name() + "/" + vm)))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(Words::of)
                 .orElse(null);
-        return Progress.running(TaskText.VMS_LEFT.of(left.size()))
-                .at(all - left.size(), all)
-                .noting(stuck)
-                .cancellableIf(maintenance);
     }
 
     /** The VMs that have left come back. */

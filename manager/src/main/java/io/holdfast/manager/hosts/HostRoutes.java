@@ -51,6 +51,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Hosts: inventory, maintenance, confirmed isolation. */
@@ -95,7 +96,7 @@ public final class HostRoutes {
     }
 
     /** Its operations. */
-    public List<Route> routes(CephWatch ceph) {
+    public List<Route> routes(CephWatch ceph, Consumer<Host> mayLeaveMaintenance) {
         return List.of(
                 Route.get("/hosts", this::list),
                 Route.post("/hosts", this::create),
@@ -105,7 +106,9 @@ public final class HostRoutes {
                 // As the enrolment that follows: a replacement must not stop halfway.
                 Route.post("/hosts/{host}/actions/replace", context -> change(context, true))
                         .onNode(),
-                Route.post("/hosts/{host}/actions/maintenance", context -> maintenance(context, ceph)),
+                Route.post(
+                        "/hosts/{host}/actions/maintenance",
+                        context -> maintenance(context, ceph, mayLeaveMaintenance)),
                 Route.post("/hosts/{host}/actions/shutdown", context -> shutdown(context, ceph)),
                 Route.post("/hosts/{host}/actions/lift-hold", this::liftHold),
                 Route.post("/hosts/{host}/actions/power-on", this::powerOn),
@@ -169,7 +172,10 @@ public final class HostRoutes {
                                     0,
                                     stored,
                                     -1,
-                                    state.datastores().values().stream().filter(each -> !each.onOneHost()).map(Datastore::id).toList(),
+                                    state.datastores().values().stream()
+                                            .filter(each -> !each.onOneHost())
+                                            .map(Datastore::id)
+                                            .toList(),
                                     networks,
                                     AdminState.ENABLED);
                             return withNetworks(state, networks, new Request.AddHost(host));
@@ -281,7 +287,7 @@ public final class HostRoutes {
         }
     }
 
-    private void maintenance(Context context, CephWatch ceph) {
+    private void maintenance(Context context, CephWatch ceph, Consumer<Host> mayLeave) {
         var found = directory.host(context.pathParam("host"));
         HostId id = found.thing().id();
         Fields fields = Fields.of(context.body());
@@ -301,6 +307,7 @@ public final class HostRoutes {
                                 state -> {
                                     if (admin != AdminState.MAINTENANCE) {
                                         refuseWhileQualified(found.thing());
+                                        mayLeave.accept(found.thing());
                                     }
                                     guard.check(state, found.thing());
                                     return List.of(new Request.SetAdminState(id, admin));

@@ -1,5 +1,6 @@
 package io.holdfast.manager.hosts;
 
+import io.holdfast.core.inventory.Host;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.frame.Frame;
@@ -8,19 +9,22 @@ import io.holdfast.manager.pki.LazyAuthority;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.view.PowerMonitor;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Hosts and their enrolment. */
 public final class HostsFeature {
     private HostsFeature() {}
 
+    /** @param mayLeaveMaintenance throws the refusal, if other work needs the host empty */
     public static void add(
             Frame frame,
             PowerMonitor monitor,
             ArbiterPlacer arbiter,
             CephWatch ceph,
             LazyAuthority authority,
-            Supplier<List<String>> advertised) {
+            Supplier<List<String>> advertised,
+            Consumer<Host> mayLeaveMaintenance) {
         frame.tasks().follow(TaskKind.MAINTENANCE, new DrainTask());
         frame.tasks().follow(TaskKind.HOST_SHUTDOWN, new DrainTask());
         frame.serve(new HostRoutes(
@@ -34,7 +38,7 @@ public final class HostsFeature {
                         arbiter,
                         frame.ledger(),
                         frame.tasks())
-                .routes(ceph));
+                .routes(ceph, mayLeaveMaintenance));
         frame.serve(new PassthroughRoutes(frame.clusters(), frame.directory(), frame.writes()).routes());
         HostCertificates certificates = new HostCertificates(frame.ledger(), frame.workers());
         frame.serve(

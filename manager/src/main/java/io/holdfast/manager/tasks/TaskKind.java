@@ -27,6 +27,7 @@ public enum TaskKind implements Bundled {
     CLUSTER_SHUTDOWN(Scope.CLUSTER, null),
     CLUSTER_START(Scope.CLUSTER, null),
     SWITCH_ROLLOUT(Scope.CLUSTER, null),
+    HOST_NETWORKS(Scope.CLUSTER, "PUT /clusters/{cluster}/host-networks"),
     DRILL(Scope.CLUSTER, null),
     QUALIFY(Scope.CLUSTER, null),
     IMPORT(Scope.GLOBAL, "POST /imports"),

@@ -367,7 +367,8 @@ public final class InventoryView {
                         .thin(san.thin())
                         .reservations(datastore.reserved()));
             case Datastore.Location.SharedPath shared -> {
-                result.sharedPath(new Api.Datastore.SharedPath().path(shared.path())).local(datastore.onOneHost() ? true : null);
+                result.sharedPath(new Api.Datastore.SharedPath().path(shared.path()))
+                        .local(datastore.onOneHost() ? true : null);
                 if (shared.nfs() instanceof Datastore.Nfs nfs) {
                     result.nfs(new Api.Datastore.Nfs()
                             .server(nfs.server())

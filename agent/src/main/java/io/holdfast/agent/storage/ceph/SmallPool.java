@@ -18,7 +18,8 @@ final class SmallPool {
     static boolean isRule(List<JsonObject> steps) {
         return steps.stream()
                 .filter(step -> step.has("type"))
-                .map(step -> step.get("type").getAsString() + " " + step.get("num").getAsInt())
+                .map(step ->
+                        step.get("type").getAsString() + " " + step.get("num").getAsInt())
                 .toList()
                 .equals(List.of("host 0", "osd " + PER_HOST));
     }

@@ -197,7 +197,9 @@ final class HostChecks {
         }
         for (DatastoreId datastore : host.datastores()) {
             if (!failure.isReadByOthers(datastore)
- && !(turn.datastores().get(datastore) instanceof Datastore own && own.onOneHost() && host.datastores().size() > 1)) {
+                    && !(turn.datastores().get(datastore) instanceof Datastore own
+                            && own.onOneHost()
+                            && host.datastores().size() > 1)) {
                 add(Topic.LEASE, Mark.PROBLEM, Finding.LEASE_UNREAD, turn.name(datastore));
                 return;
             }

@@ -106,8 +106,8 @@ final class ForgottenVms {
         turn.put(datastore);
         for (Host host : turn.hosts().values()) {
             if (!datastore.onOneHost() || turn.health(host.id()).lease(datastore.id()) != null) {
-            turn.put(host.withDatastores(Stream.concat(host.datastores().stream(), Stream.of(datastore.id()))
-                    .toList()));
+                turn.put(host.withDatastores(Stream.concat(host.datastores().stream(), Stream.of(datastore.id()))
+                        .toList()));
             }
         }
     }

@@ -1,0 +1,114 @@
+package io.holdfast.agent.network;
+
+import io.holdfast.protocol.agent.HostNetworkConfig;
+import io.holdfast.protocol.agent.HostNetworkConfig.Role;
+import io.holdfast.protocol.agent.HostNetworksConfig;
+import io.holdfast.protocol.disk.Sha256;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Holdfast's files in the folder of systemd-networkd. One more file says what they were made of, and has their
+ * checksum. The installer of the ISO writes it too.
+ */
+final class NetworkFiles {
+    static final String SOURCE = "50-holdfast.properties";
+
+    private static final List<Role> ROLES = List.of(Role.MANAGEMENT, Role.STORAGE, Role.MIGRATION, Role.GUEST);
+
+    private NetworkFiles() {}
+
+    /**
+     * Empty: there are none, or somebody has edited them.
+     *
+     * @param name of the adapter with this permanent MAC address or name
+     */
+    static Optional<HostNetworksConfig> read(Path folder, UnaryOperator<String> name) throws IOException {
+        if (!Files.exists(folder.resolve(SOURCE))) {
+            return Optional.empty();
+        }
+        Map<String, String> files = new TreeMap<>();
+        for (String file : Cards.names(folder)) {
+            if (file.startsWith(NetworkLayout.PREFIX)) {
+                files.put(file, Files.isDirectory(folder.resolve(file)) ? "" : text(folder.resolve(file)));
+            }
+        }
+        Properties source = new Properties();
+        try {
+            source.load(new StringReader(text(folder.resolve(SOURCE))));
+            return checksum(files).equals(source.getProperty("checksum"))
+                    ? Optional.of(parse(source, name))
+                    : Optional.empty();
+        } catch (IllegalArgumentException edited) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1);
+    }
+
+    private static HostNetworksConfig parse(Properties source, UnaryOperator<String> name) {
+        HostNetworksConfig.Builder config = HostNetworksConfig.newBuilder()
+                .setLacp("lacp".equals(source.getProperty("bond")))
+                .setGateway(source.getProperty("gateway", ""));
+        for (Role role : ROLES) {
+            UnaryOperator<String> value = key -> source.getProperty(key(role, key), "");
+            if (!value.apply("adapters").isEmpty()) {
+                config.addNetworks(HostNetworkConfig.newBuilder()
+                        .setRole(role)
+                        .addAllAdapters(Arrays.stream(value.apply("adapters").split(" "))
+                                .map(name)
+                                .sorted()
+                                .toList())
+                        .setVlan(Integer.parseInt(value.apply("vlan")))
+                        .setMtu(Integer.parseInt(value.apply("mtu")))
+                        .setLinkMtu(Integer.parseInt(value.apply("link-mtu")))
+                        .setAddress(value.apply("address")));
+            }
+        }
+        return config.build();
+    }
+
+    /** The content of each file by its name. */
+    static Map<String, String> of(HostNetworksConfig config, UnaryOperator<String> identity) {
+        Map<String, String> files = new NetworkLayout(config).files(identity);
+        StringBuilder source =
+                new StringBuilder("# Holdfast leaves the networks alone once its files here are edited.\n");
+        source.append("checksum=%s\nbond=%s\ngateway=%s\n"
+                .formatted(checksum(files), config.getLacp() ? "lacp" : "active-backup", config.getGateway()));
+        for (HostNetworkConfig network : config.getNetworksList()) {
+            Map<String, Object> values = new TreeMap<>(Map.of(
+                    "adapters", network.getAdaptersList().stream().map(identity).collect(Collectors.joining(" ")),
+                    "vlan", network.getVlan(),
+                    "mtu", network.getMtu(),
+                    "link-mtu", network.getLinkMtu(),
+                    "address", network.getAddress()));
+            values.forEach((key, value) -> source.append(key(network.getRole(), key) + "=" + value + "\n"));
+        }
+        files.put(SOURCE, source.toString());
+        return files;
+    }
+
+    private static String key(Role role, String key) {
+        return role.name().toLowerCase(Locale.ROOT) + "." + key;
+    }
+
+    private static String checksum(Map<String, String> sorted) {
+        StringBuilder all = new StringBuilder();
+        sorted.forEach((name, text) -> all.append(name).append('\n').append(text));
+        return Sha256.of(all.toString());
+    }
+}

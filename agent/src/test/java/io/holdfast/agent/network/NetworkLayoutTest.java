@@ -1,0 +1,137 @@
+package io.holdfast.agent.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.holdfast.protocol.agent.HostNetworksConfig;
+import io.holdfast.protocol.agent.PortGroupConfig;
+import io.holdfast.protocol.agent.SwitchConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The files and commands for a host's networks. {@code lab run host-networks} gives them to systemd-networkd. */
+class NetworkLayoutTest {
+    private static final String INSTALLER = """
+        import sys, answers, network
+        values = {'management': '10.0.0.1/24', 'gateway': '10.0.0.254', 'storage': '10.0.2.1/24'}
+        values.update(pair.split('=') for pair in sys.argv[2].split())
+        adapters = {f'eno{n}': f'aa:00:00:00:00:0{n}' for n in range(1, 5)}
+        for name, text in network.files(answers.Server('s', values=values), adapters).items():
+            open(f'{sys.argv[1]}/{name}', 'w').write(text)
+        """;
+
+    private static final String ONE_BOND = "management-adapters=eno1,eno2 bond=lacp storage-vlan=20 storage-mtu=9000";
+    private static final Adapters ADAPTERS = new Adapters(Map.of(
+            "eno1",
+            "aa:00:00:00:00:01",
+            "eno2",
+            "aa:00:00:00:00:02",
+            "eno3",
+            "aa:00:00:00:00:03",
+            "eno4",
+            "aa:00:00:00:00:04"));
+
+    @TempDir
+    Path folder;
+
+    private HostNetworksConfig install(String answers) throws IOException {
+        Programs.run(
+                "env",
+                "-C",
+                "../packaging/iso/installer",
+                "python3",
+                "-B",
+                "-c",
+                INSTALLER,
+                folder.toString(),
+                answers);
+        return NetworkFiles.read(folder, ADAPTERS::name).orElseThrow();
+    }
+
+    private static List<String> settings(String file) {
+        return file.lines()
+                .filter(line -> line.contains("=") && !line.startsWith("checksum"))
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ONE_BOND,
+                "management-adapters=eno1 storage-adapters=eno2 guest-adapters=eno3,eno4",
+                "management-adapters=eno1,eno2 management-vlan=10 storage-adapters=eno3,eno4 guest-adapters=none"
+            })
+    void theAgentMakesTheSameDevicesAsTheInstaller(String answers) throws IOException {
+        Map<String, String> files = NetworkFiles.of(install(answers), ADAPTERS::identity);
+
+        assertThat(files.keySet()).containsExactlyElementsOf(Cards.names(folder));
+        for (var file : files.entrySet()) {
+            assertThat(settings(file.getValue()))
+                    .as(file.getKey())
+                    .isEqualTo(settings(Files.readString(folder.resolve(file.getKey()))));
+        }
+    }
+
+    @Test
+    void filesThatSomebodyHasEditedAreLeftAlone() throws IOException {
+        install(ONE_BOND);
+        Path dropIn = Files.createDirectory(folder.resolve("50-holdfast-bond0.network.d"));
+        assertThat(NetworkFiles.read(folder, ADAPTERS::name)).isEmpty();
+        Files.delete(dropIn);
+        Files.writeString(folder.resolve("60-iscsi.network"), "[Match]");
+        assertThat(NetworkFiles.read(folder, ADAPTERS::name)).isPresent();
+        Files.writeString(folder.resolve("50-holdfast-storage.netdev"), "[NetDev]");
+        assertThat(NetworkFiles.read(folder, ADAPTERS::name)).isEmpty();
+    }
+
+    @Test
+    void onlyWhatChangesIsMadeAnewAndAnMtuComesBack() throws IOException {
+        HostNetworksConfig before = install(ONE_BOND);
+        HostNetworksConfig.Builder after = before.toBuilder();
+        after.getNetworksBuilder(1).setVlan(21).setMtu(9200).setLinkMtu(9200);
+
+        assertThat(new NetworkLayout(after.build()).commandsTo(new NetworkLayout(before)))
+                .containsSubsequence(
+                        "link delete dev storage", "link set dev bond0 mtu 9000", "link set dev storage mtu 9000")
+                .noneMatch(command ->
+                        command.matches(".*(bond0|vmbr0|eno.) (down|nomaster)|link delete dev (bond0|vmbr0)"));
+    }
+
+    @Test
+    void anUntaggedAddressOnALargerLinkKeepsItsOwnMtu() throws IOException {
+        HostNetworksConfig.Builder config = install(ONE_BOND).toBuilder();
+        config.getNetworksBuilder(2).setMtu(9000).setLinkMtu(9000);
+
+        assertThat(NetworkFiles.of(config.build(), ADAPTERS::identity).get("50-holdfast-vmbr0.network"))
+                .contains(
+                        "[Link]\nMTUBytes=9000",
+                        "PreferredSource=10.0.0.1\nMTUBytes=1500",
+                        "Gateway=10.0.0.254\nMTUBytes=1500");
+    }
+
+    @Test
+    void aSwitchSharesItsUplinkOnlyWithoutHarmToTheHost() throws IOException {
+        SwitchConfig one =
+                SwitchConfig.newBuilder().addUplinks("bond0").setMtu(1500).build();
+        SharedUplink.require(one, "bond0", Set.of(20), 9000);
+        Map.of(
+                        "only uplink", one.toBuilder().addUplinks("eno3"),
+                        "needs the MTU 9200", one.toBuilder().setMtu(9200),
+                        "both use VLAN 20",
+                                one.toBuilder()
+                                        .addPortGroups(
+                                                PortGroupConfig.newBuilder().addTrunk(20)))
+                .forEach((words, config) -> assertThatThrownBy(
+                                () -> SharedUplink.require(config.build(), "bond0", Set.of(20), 9000))
+                        .hasMessageContaining(words));
+    }
+}
