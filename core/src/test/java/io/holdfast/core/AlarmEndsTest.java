@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.VmId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Alarms name the cause, and end with it. */
@@ -25,6 +26,22 @@ class AlarmEndsTest {
         world.run(5000);
 
         assertThat(world.state.alarms()).isEmpty();
+    }
+
+    @Test
+    void networkThatIsTakenFromOneHostWhileItIsDownLeavesNoAlarm() {
+        World empty = new World(3);
+        empty.at(2).uplinkDown = true;
+        empty.run(20_000);
+        empty.at(2).noUplink = true;
+        empty.run(5000);
+        assertThat(empty.state.alarms()).containsOnlyKeys("ALARM_UPLINK/host2/net");
+
+        empty.request(
+                new Request.ChangeHost(empty.state.hosts().get(World.host(2)).withNetworks(List.of())));
+        empty.run(5000);
+
+        assertThat(empty.state.alarms()).isEmpty();
     }
 
     @Test

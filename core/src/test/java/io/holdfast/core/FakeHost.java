@@ -60,6 +60,8 @@ final class FakeHost {
     double otherLoad;
 
     boolean uplinkDown;
+    /** It reports no business uplink. */
+    boolean noUplink;
     /** Of the business uplink, when it is a bond. */
     int uplinkMembers;
 

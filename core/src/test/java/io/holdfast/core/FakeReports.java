@@ -58,8 +58,10 @@ record FakeReports(FakeHost fake) {
                 ++fake.reportSequence,
                 leases,
                 vms,
-                List.of(new UplinkStatus(
-                        "b0", "net", !fake.uplinkDown, true, fake.trouble, "eth1", fake.uplinkMembers)),
+                fake.noUplink
+                        ? List.of()
+                        : List.of(new UplinkStatus(
+                                "b0", "net", !fake.uplinkDown, true, fake.trouble, "eth1", fake.uplinkMembers)),
                 observations,
                 true,
                 new Watchdog(fake.watchdogArmed, "/dev/watchdog", fake.watchdogMillis),

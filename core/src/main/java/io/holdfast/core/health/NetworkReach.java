@@ -1,10 +1,12 @@
 package io.holdfast.core.health;
 
 import io.holdfast.core.inventory.Cluster;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 
 /** What reports of uplinks say of a network: those of one host, and those of all hosts together. */
@@ -13,15 +15,14 @@ public final class NetworkReach {
 
     /** The networks whose uplinks are all down after this report, and since when. */
     public static PSortedMap<String, Long> down(
-            Cluster cluster, PSortedMap<String, Long> before, Report report, long nowNanos) {
+            Cluster cluster, @Nullable Host host, PSortedMap<String, Long> before, Report report, long nowNanos) {
         TreeMap<String, Boolean> up = new TreeMap<>();
         for (UplinkStatus uplink : report.uplinks()) {
             up.merge(uplink.network(), uplink.carrier() && uplink.adminUp(), Boolean::logicalOr);
         }
         PSortedMap<String, Long> down = before;
         for (String network : before.keySet()) {
-            // A port group that was removed while it was down.
-            if (!up.containsKey(network) && !cluster.networks().contains(network)) {
+            if (removed(cluster, host, report, network)) {
                 down = down.minus(network);
             }
         }
@@ -33,6 +34,16 @@ public final class NetworkReach {
             }
         }
         return down;
+    }
+
+    /** It was taken from the cluster or from this host, so no report will show it again. */
+    public static boolean removed(Cluster cluster, @Nullable Host host, Report report, String network) {
+        boolean wanted = cluster.networks().contains(network)
+                && host != null
+                && host.networks().stream().anyMatch(own -> own.network().equals(network));
+        return !wanted
+                && report.uplinks().stream()
+                        .noneMatch(uplink -> uplink.network().equals(network));
     }
 
     /** Another host sends beacons into this network, so an uplink that hears none is isolated. */

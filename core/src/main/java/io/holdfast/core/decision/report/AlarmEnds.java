@@ -13,6 +13,7 @@ import io.holdfast.core.health.NetworkReach;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
@@ -50,8 +51,7 @@ public final class AlarmEnds {
         return switch (alarm.message()) {
             case ALARM_HOST_DOWN, ALARM_PARTITIONED, ALARM_AGENT_DOWN, ALARM_BMC, ALARM_STAYS_OFF ->
                 reports(turn, alarm, (report, part) -> true);
-            case ALARM_UPLINK ->
-                reports(turn, alarm, (report, network) -> carries(report, network) || removed(turn, report, network));
+            case ALARM_UPLINK -> uplinkIsBackOrRemoved(turn, alarm);
             case ALARM_BRIDGE, ALARM_TAP, ALARM_ADDRESS -> new NetworkAlarms(turn, turn.health).over(alarm);
             case ALARM_NETWORK_DOWN ->
                 allKnown(turn) && !NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), alarm.subject());
@@ -116,10 +116,13 @@ public final class AlarmEnds {
                         .allMatch(well));
     }
 
-    private static boolean removed(StepDraft turn, Report report, String network) {
-        return !turn.cluster().networks().contains(network)
-                && report.uplinks().stream()
-                        .noneMatch(uplink -> uplink.network().equals(network));
+    private static boolean uplinkIsBackOrRemoved(StepDraft turn, Alarm alarm) {
+        Host host = turn.hosts().get(new HostId(alarm.subject().split("/", 2)[0]));
+        return reports(
+                turn,
+                alarm,
+                (report, network) ->
+                        carries(report, network) || NetworkReach.removed(turn.cluster(), host, report, network));
     }
 
     private static boolean carries(Report report, String network) {

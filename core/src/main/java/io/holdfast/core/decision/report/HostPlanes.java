@@ -131,7 +131,8 @@ public final class HostPlanes {
      */
     static void uplinks(StepDraft turn, HostId host, Report report) {
         PSortedMap<String, Long> before = turn.health(host).networksDown();
-        PSortedMap<String, Long> down = NetworkReach.down(turn.cluster(), before, report, turn.nanos());
+        PSortedMap<String, Long> down =
+                NetworkReach.down(turn.cluster(), turn.hosts().get(host), before, report, turn.nanos());
         if (!down.equals(before)) {
             turn.put(turn.health(host).withNetworksDown(down));
             turn.planDue = true;
