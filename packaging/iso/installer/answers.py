@@ -1,6 +1,7 @@
 """Reads the answer file: one section for each server, and [all] for what they share."""
 from __future__ import annotations
 
+import base64
 import codecs
 import ipaddress
 import re
@@ -39,7 +40,18 @@ def addresses(value: str) -> None:
         for word in words(value):
             ipaddress.IPv4Address(word)
     except ValueError:
-        raise ValueError("IPv4 addresses, such as 10.77.1.1") from None
+        raise ValueError("IPv4 addresses without a prefix length, such as 10.77.1.1") from None
+
+
+def public_key(value: str) -> None:
+    """A key that was cut off would lock root out. Each field of a whole one has its length before it."""
+    found = re.fullmatch(r"(?:ssh|ecdsa|sk)-\S+ +(AAAA[A-Za-z0-9+/]+=*)( .*)?", value)
+    rest = base64.b64decode(found[1]) if found and len(found[1]) % 4 == 0 else b""
+    fields = 0
+    while rest and len(rest) >= (end := 4 + int.from_bytes(rest[:4], "big")):
+        rest, fields = rest[end:], fields + 1
+    if rest or fields < 2:
+        raise ValueError("the whole line of a public ssh key")
 
 
 def number(least: int, most: int) -> Callable[[str], None]:
@@ -53,14 +65,14 @@ def words(value: str) -> list[str]:
     return [word for word in re.split(r"[\s,]+", value) if word]
 
 
-ADAPTERS = matching(r"[\w.:-]+([\s,]+[\w.:-]+)*", "names or MAC addresses of network adapters")
+ADAPTERS = matching(r"\w[\w.:\s,-]*", "names or MAC addresses of network adapters")
 CHECKS: dict[str, Callable[[str], None]] = {
     "serial": matching(r".+", "the server's serial number"),
     "role": matching(r"manager|host|witness", "manager, host or witness"),
     "disk": matching(r".+", "the serial number of the system disk"),
     "erase": matching(r"yes|no", "yes or no"),
     "password-hash": matching(r"\$(5|6|y|2b)\$[./A-Za-z0-9$=]{40,}", "what 'openssl passwd -6' prints"),
-    "ssh-key": matching(r"(ssh|ecdsa|sk)-\S+ AAAA[A-Za-z0-9+/]{40,}=*( .*)?", "the line of a public ssh key"),
+    "ssh-key": public_key,
     "management": host_address,
     "storage": host_address,
     "gateway": addresses,
@@ -96,7 +108,10 @@ class Server:
         if key not in CHECKS:
             raise Refusal(f"line {line}: there is no key '{key}'. Choose from: {', '.join(CHECKS)}")
         if line and key in self.values:
-            raise Refusal(f"line {line}: '{key}' stands in line {self.lines[key]} already. Remove one of them")
+            raise Refusal(f"line {line}: '{key}' stands in line {self.lines[key]} already. "
+                          "Remove one of them, or begin the next server with its [NAME]")
+        if key in ("role", "erase", "bond") or (key == "guest-adapters" and value.lower() == "none"):
+            value = value.lower()
         self.lines[key] = line
         try:
             CHECKS[key](value)
@@ -112,17 +127,21 @@ class Server:
         if not self.get("password-hash") and not self.get("ssh-key"):
             raise self.refuse("", f"nobody could log in to {self.name}. Add password-hash or ssh-key")
         management = ipaddress.IPv4Interface(self.values["management"])
-        gateway = words(self.get("gateway"))
-        if gateway and (len(gateway) > 1 or ipaddress.IPv4Address(gateway[0]) not in management.network):
-            raise self.refuse("gateway", f"the gateway must be one address in {management.network}")
-        if self.get("storage") and ipaddress.IPv4Interface(self.values["storage"]).network.overlaps(management.network):
-            raise self.refuse("storage", "storage needs a network of its own. Choose another, or leave it out")
+        subnet = management.network
+        gateways = [ipaddress.IPv4Address(word) for word in words(self.get("gateway"))]
+        if self.get("gateway") and (len(gateways) != 1 or gateways[0] == management.ip
+                                    or not subnet.network_address < gateways[0] < subnet.broadcast_address):
+            raise self.refuse("gateway", f"the gateway must be one address in {subnet}, and not that of {self.name}")
+        if self.get("storage") and ipaddress.IPv4Interface(self.values["storage"]).network.overlaps(subnet):
+            raise self.refuse("storage", f"storage overlaps the management network {subnet}. Correct one of them")
 
 
 def decode(content: bytes) -> str:
     """Windows' editors add a byte order mark, or write UTF-16. Only comments can have other letters than ASCII."""
     if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         return content.decode("utf-16", "replace")
+    if b"\0" in content[:2]:
+        return content.decode("utf-16-le" if content[0] else "utf-16-be", "replace")
     return content.decode("utf-8-sig", "replace")
 
 
@@ -131,11 +150,12 @@ def read(content: bytes) -> list[Server]:
     sections: dict[str, Server] = {}
     section = None
     for line, raw in enumerate(re.split(r"\r\n|\r|\n", decode(content)), 1):
-        text = re.sub(r"(^|\s)[#;].*", "", raw).strip()
+        text = re.sub(r"(^|\s)[#;].*", "", raw).replace("\xa0", " ").strip()
         if heading := re.fullmatch(r"\[\s*(.*?)\s*]", text):
             name = heading[1].lower()
             if not re.fullmatch(NAME, name):
-                raise Refusal(f"line {line}: '{heading[1]}' is no host name. Use letters, digits and hyphens")
+                raise Refusal(f"line {line}: '{heading[1]}' is no host name. "
+                              "Use letters, digits and hyphens, and leave the domain out")
             if name in sections:
                 raise Refusal(f"line {line}: [{name}] stands in line {sections[name].line} already. Rename one")
             section = sections[name] = Server(name, line)
@@ -143,7 +163,7 @@ def read(content: bytes) -> list[Server]:
             raise Refusal(f"line {line}: write [SERVER] or [{SHARED}], and below it lines of the form KEY = VALUE")
         elif text and section is not None:
             key, value = text.split("=", 1)
-            section.put(key.strip().lower(), value.strip().strip("\"'"), line)
+            section.put(key.strip().lower(), re.sub("[\"'\u2018\u2019\u201c\u201d]", "", value).strip(), line)
     shared = sections.pop(SHARED, Server(SHARED))
     servers = [Server(own.name, own.line, shared.values | own.values, shared.lines | own.lines)
                for own in sections.values()]
@@ -152,6 +172,8 @@ def read(content: bytes) -> list[Server]:
     for server in servers:
         if not server.get("serial"):
             raise server.refuse("", f"{server.name} has no 'serial'. Add it")
+        if server.get("disk").startswith("/dev/"):
+            raise server.refuse("disk", "the name of a disk can change at each boot. Give its serial number")
         server.check()
     require_different(servers)
     return servers

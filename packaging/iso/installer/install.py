@@ -29,11 +29,15 @@ def say(text: str) -> None:
 def check(file: str) -> int:
     try:
         servers = answers.read(Path(file).read_bytes())
-        print("The file is in order. It names " + ", ".join(server.name for server in servers))
+        for server in servers:
+            network.check(server)
+        print("The file is in order. It names " + ", ".join(f"{s.name} ({s.get('role', 'host')})" for s in servers))
         return 0
-    except (answers.Refusal, OSError) as wrong:
+    except answers.Refusal as wrong:
         print(f"{file}: {wrong}", file=sys.stderr)
-        return 2
+    except OSError as unreadable:
+        print(f"{file}: {unreadable.strerror}. Name your answer file", file=sys.stderr)
+    return 2
 
 
 def install() -> None:

@@ -13,13 +13,17 @@ BONDS = {
 }
 
 
+def as_mac(word: str) -> str:
+    return word.lower().replace("-", ":") if re.fullmatch(MAC, word) else ""
+
+
 def members(server: Server, network: str, adapters: dict[str, str]) -> tuple[str, ...]:
     """The MAC addresses of a network's adapters. Without any of its own, it shares those of the management."""
     key = f"{network}-adapters"
     named = words(server.get(key) or server.get("management-adapters"))
     if network == "guest" and (named == ["none"] or server.get("role") == "witness"):
         return ()
-    found = {word.lower().replace("-", ":") if re.fullmatch(MAC, word) else adapters.get(word, word) for word in named}
+    found = {as_mac(word) or adapters.get(word, word) for word in named}
     if missing := sorted(found - set(adapters.values())):
         known = ", ".join(f"{name} ({mac})" for name, mac in adapters.items())
         raise server.refuse(key, f"this server has no adapter {missing[0]}. It has: {known}")
@@ -90,6 +94,12 @@ def files(server: Server, adapters: dict[str, str]) -> dict[str, str]:
     made = links.files()
     return made | {"50-holdfast.properties": source(server, made, {
         network: (group, links.mtus.get(link, 1500)) for network, (group, link) in tops.items()})}
+
+
+def check(server: Server) -> None:
+    """Whether its networks fit together, on a server that has each adapter that they name."""
+    named = {word for network in NETWORKS for word in words(server.get(f"{network}-adapters"))}
+    files(server, {word: as_mac(word) or word for word in named})
 
 
 def source(server: Server, made: dict[str, str], networks: dict[str, tuple[tuple[str, ...], int]]) -> str:

@@ -89,7 +89,10 @@ class IsoInstallerTest {
         eno3 eno4            | eno3 eno9            | line 5: this server has no adapter eno9
         eno3 eno4            | eno3 eno1            | line 5: two networks must have the same adapters
         storage-adapters     | # storage-adapters   | line 13: storage needs storage-adapters or a storage-vlan
-        S64FNE0R800001       | /dev/sdb             | line 11: 0 disks have the serial number
+        S64FNE0R800001       | /dev/sdb             | line 11: the name of a disk can change
+        gateway = 10.77.1.1  | gateway = 10.77.1.11 | line 6: the gateway must be one address
+        Example0             | Exam                 | but must be the whole line of a public ssh key
+        S64FNE0R800001       | S9                   | line 11: 0 disks have the serial number
         S64FNE0R800001       | TWIN                 | line 11: 2 disks have the serial number
         S64FNE0R800001       | FULL                 | line 11: /dev/sda has data
         S64FNE0R800001       | LUN                  | line 11: /dev/sde is in use, not local
@@ -98,6 +101,32 @@ class IsoInstallerTest {
         """)
     void aMistakeGetsItsLineAndItsReason(String right, String wrong, String refusal) throws Exception {
         assertThat(decide(example().replace(right, wrong))).contains(refusal);
+    }
+
+    @Test
+    void capitalsQuotesAndPastedBlanksChangeNothing() throws Exception {
+        String pasted = example()
+                .replace("= manager", "= Manager")
+                .replace("eno3 eno4", "\"eno3\", \"eno4\",")
+                .replace("CZ2100001", "\u201cCZ2100001\u201d")
+                .replace("ed25519 ", "ed25519\u00a0");
+
+        assertThat(decide(pasted.getBytes(StandardCharsets.UTF_16LE), "", "")).isEqualTo(decide(example()));
+    }
+
+    @Test
+    void theCheckFindsNetworksThatDoNotFitTogether() throws Exception {
+        assertThat(check(example())).contains("server1 (manager), server2 (host)");
+        assertThat(check(example().replace("eno3 eno4", "eno3 eno1"))).contains("line 5: two networks must have");
+    }
+
+    private String check(String answers) throws Exception {
+        Path file = Files.writeString(folder.resolve("answers.ini"), answers);
+        Process python = new ProcessBuilder(
+                        "python3", "-B", "../packaging/iso/installer/install.py", "--check", file.toString())
+                .redirectErrorStream(true)
+                .start();
+        return new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     @Test
