@@ -81,7 +81,7 @@ lab_packages() {
     pauses) printf 'pauses\nstorage\nceph\nmanagement\n' ;;
   esac
   case " $* " in " bench sites "*"--installed"*) echo installation ;; esac
-  case " $* " in " bench setups "* | " run ceph-life "* | " run offline "* | " run two-hosts "* | " run host-networks "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
+  case " $* " in " bench setups "* | " run ceph-"* | " run offline "* | " run two-hosts "* | " run host-networks "* | " up "*"--setup"* | " installation "*"--walk"*) printf 'installation\nkvm\n' ;; esac
   case " $* " in " run iso "*) printf 'installation\nkvm\niso\n' ;; esac
   case " $* " in *[\ =]"outlets "*) echo outlets ;; esac
   case " $* " in *" --storage ceph "* | *" --storage=ceph "* | *" --pairs "* | " run remedies "*) echo ceph ;; esac

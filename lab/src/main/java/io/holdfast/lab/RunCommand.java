@@ -17,6 +17,7 @@ import io.holdfast.lab.management.HealingStory;
 import io.holdfast.lab.management.NodesStory;
 import io.holdfast.lab.planes.PlanesBench;
 import io.holdfast.lab.setups.CephLifeStory;
+import io.holdfast.lab.setups.CephUpgradeStory;
 import io.holdfast.lab.setups.HostNetworksStory;
 import io.holdfast.lab.setups.OfflineStory;
 import io.holdfast.lab.setups.TwoHostsStory;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
             RemediesStory.Run.class,
             AgedStory.Run.class,
             CephLifeStory.class,
+            CephUpgradeStory.class,
             TwoHostsStory.class,
             OfflineStory.class,
             HostNetworksStory.class,

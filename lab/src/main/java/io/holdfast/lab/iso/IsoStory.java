@@ -109,6 +109,7 @@ public final class IsoStory implements Callable<Integer> {
             Path disk = folder.resolve("guest.raw");
             SectorGuest.install("vm1", disk, false);
             String guest = Base64.getEncoder().encodeToString(Files.readAllBytes(disk));
+            step(progress, "server1 follows a network profile", "profileSeconds", () -> changeNetworks(first));
             step(progress, "server1 runs a VM", "vmSeconds", () -> runVm(first, guest));
             LabException.require(
                     data.equals(List.of(first.fingerprint("data"), second.fingerprint("data"))),
@@ -174,9 +175,19 @@ public final class IsoStory implements Callable<Integer> {
         return ofFirst.size() + " keys and ids differ; Secure Boot is on";
     }
 
+    private static String changeNetworks(IsoServer server) {
+        server.await("test ! -e /etc/holdfast-first-boot || { cat /var/log/holdfast-first-boot.log; exit 1; }");
+        server.type("""
+            holdfast host-network set migration --vlan 40 --mtu 9000 --addresses 10.77.4.11-10.77.4.19/24
+            ip -o address show migration | grep -F 10.77.4.11/24
+            grep -x 9000 /sys/class/net/migration/mtu
+            ip route show 10.77.1.0/24 | grep 'mtu 1500'
+            """);
+        return "a VLAN with jumbo frames; the management network keeps its MTU";
+    }
+
     /** An emulated host is too slow for the usual lease and start. */
     private static String runVm(IsoServer server, String guest) {
-        server.await("test ! -e /etc/holdfast-first-boot || { cat /var/log/holdfast-first-boot.log; exit 1; }");
         server.type("""
             holdfast cluster set default --lease-profile array --start-timeout-millis 300000
             mkdir -p /var/lib/vms

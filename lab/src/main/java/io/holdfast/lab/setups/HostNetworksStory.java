@@ -178,7 +178,7 @@ public final class HostNetworksStory extends SetupStory {
 
     private static String restore(ReferenceCluster cluster) {
         cluster.first().type("holdfast host-network set storage --mtu 1500");
-        cluster.await(() -> !alarms(cluster).contains("alarm-host-networks"), "the alarm stays");
+        cluster.await(() -> cluster.client().items("/alarms").isEmpty(), "an alarm stays");
         LabException.require(states(cluster).equals(List.of("applied", "applied")), "the hosts are " + states(cluster));
         LabException.require(
                 onEach(cluster, KERNEL).stream().noneMatch(said -> said.matches("(?s).*\\b9000\\b.*")),
@@ -211,11 +211,6 @@ public final class HostNetworksStory extends SetupStory {
         List<JsonNode> events = cluster.client().items("/events?limit=1000");
         LabException.require(
                 !events.isEmpty() && !events.toString().contains("parked"), "a guest was parked: " + events);
-        long pause = cluster.hypervisors().stream()
-                .mapToLong(home -> guests.timeline(home).longestGapAfter(began))
-                .max()
-                .orElseThrow();
-        figures.put("longestGapMillis", pause);
-        return "the longest gap between two writes was " + pause + " ms";
+        return longestGap(cluster, guests, began);
     }
 }

@@ -93,6 +93,11 @@ public final class ReferenceCluster {
             return false;
         }
 
+        /** In place of Debian 13. Only on {@code ceph}. */
+        default boolean debian12() {
+            return false;
+        }
+
         /** The set-up {@code two} begins as one server with a local folder, and has a third one in store. */
         default boolean grows() {
             return false;
@@ -127,12 +132,15 @@ public final class ReferenceCluster {
 
     /** Makes the packages and the clean system. The lab itself has no network for that. */
     public static void prepare(Setup setup) {
+        prepare(setup, new Variant() {});
+    }
+
+    static void prepare(Setup setup, Variant variant) {
         Programs programs = Programs.here();
         try (Progress progress = new Progress(Terminal.standard())) {
-            Cluster.step(progress, "Holdfast's packages, and Debian 13", _ -> {
-                Parallel.run(List.of(
-                        () -> InstallationCommand.makePackages(programs),
-                        () -> InstallationCommand.makeDebian(programs, "trixie", base(programs), PACKAGES)));
+            Cluster.step(progress, "Holdfast's packages, and " + debian(variant), _ -> {
+                Parallel.run(
+                        List.of(() -> InstallationCommand.makePackages(programs), () -> makeDebian(programs, variant)));
                 if (setup == Setup.NFS) {
                     NfsServer.fetchPackages(programs);
                     Shell.patiently(List.of(
@@ -143,6 +151,18 @@ public final class ReferenceCluster {
                 return "made";
             });
         }
+    }
+
+    private static void makeDebian(Programs programs, Variant variant) {
+        if (variant.debian12()) {
+            InstallationCommand.makeDebian(programs, "bookworm", List.of(InstalledCeph.PAGE));
+        } else {
+            InstallationCommand.makeDebian(programs, "trixie", base(programs), PACKAGES);
+        }
+    }
+
+    private static String debian(Variant variant) {
+        return variant.debian12() ? "Debian 12" : "Debian 13";
     }
 
     /** Packs its files into {@link #OPEN_VSWITCH}. */
@@ -161,8 +181,14 @@ public final class ReferenceCluster {
         return programs.home().resolve(".tools/lab/debian/trixie-setups");
     }
 
+    static Path base(Programs programs, Variant variant) {
+        return variant.debian12()
+                ? Installation.base(programs, "bookworm", List.of(InstalledCeph.PAGE))
+                : base(programs);
+    }
+
     private DebianServer newServer(int number) {
-        Path base = base(programs);
+        Path base = base(programs, variant);
         return new DebianServer(
                 number, (variant.minimal() ? "" : base.resolve("ready") + ":") + base.resolve("clean"), paths, fabric);
     }
@@ -172,7 +198,7 @@ public final class ReferenceCluster {
         terminal.line("The set-up " + setup.word() + " differs from real servers in this:");
         setup.differences().forEach(line -> terminal.line("  " + line));
         try (Progress progress = new Progress(terminal)) {
-            Cluster.step(progress, servers.size() + " servers with Debian 13", _ -> boot());
+            Cluster.step(progress, servers.size() + " servers with " + debian(variant), _ -> boot());
             if (setup == Setup.TWO) {
                 buildSmall(progress);
                 return;

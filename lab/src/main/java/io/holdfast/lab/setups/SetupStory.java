@@ -54,7 +54,7 @@ abstract class SetupStory implements Callable<Integer>, ReferenceCluster.Variant
     public Integer call() {
         StoryResult result = new StoryResult(json);
         if (!LabLauncher.inside()) {
-            ReferenceCluster.prepare(setup());
+            ReferenceCluster.prepare(setup(), this);
             fetch();
             return Instance.launch(keep, false, HostPrograms.OF_MACHINE);
         }
@@ -94,6 +94,15 @@ abstract class SetupStory implements Callable<Integer>, ReferenceCluster.Variant
         }
         figures.put("writesChecked", writes);
         return writes + " writes, none lost" + (restartsGuests() ? "" : "; no restart");
+    }
+
+    String longestGap(ReferenceCluster cluster, SetupGuests guests, long began) {
+        long pause = cluster.hypervisors().stream()
+                .mapToLong(home -> guests.timeline(home).longestGapAfter(began))
+                .max()
+                .orElseThrow();
+        figures.put("longestGapMillis", pause);
+        return "the longest gap between two writes was " + pause + " ms";
     }
 
     static String alarms(ReferenceCluster cluster) {
