@@ -132,7 +132,7 @@ enum Sabotage {
 
     // Restarts while the fault lasts.
     GATE_NEVER_OPENS(cut("Gate.pass", "mayPlan", false)),
-    STRICT_GROUP_WAITS_FOR_A_MEMBER_THAT_IS_NEVER_RESTARTED(cut("RestartPlanning.problem", "anyMatch", false)),
+    STRICT_GROUP_WAITS_FOR_A_MEMBER_THAT_IS_NEVER_RESTARTED(cut("RestartPlanning.problem", "tied", false)),
     ONE_RENEWED_LEASE_KEEPS_A_PARKED_GUEST(cut("HostVerdicts", "affectWithoutStorage", null)),
     STALLS_DO_NOT_ADD_UP(cut("FlappingStorage", "mostOf", false)),
 
