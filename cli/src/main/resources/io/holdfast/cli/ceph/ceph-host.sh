@@ -439,12 +439,14 @@ locate_host() { # HOST SITE
   ceph osd crush move "$1" root=default "datacenter=$2"
 }
 
+# A rule that takes each site by its name would make Ceph report twice the free room.
+add_stretch_rule() { add_rule two_sites 'choose firstn 0 type datacenter' 'chooseleaf firstn 2 type host'; }
+
 stretched() { ceph osd dump | grep -q '^stretch_mode_enabled true'; }
 
 stretch() { # TIEBREAKER. It gives the pools that exist four replicas, and later pools copy their rule.
   ! stretched || return 0
-  # A rule that takes each site by its name would make Ceph report twice the free room.
-  add_rule two_sites 'choose firstn 0 type datacenter' 'chooseleaf firstn 2 type host'
+  add_stretch_rule
   ceph mon set election_strategy connectivity
   # The monitors elect anew, so the client may repeat this, and be told that it is done already.
   ceph mon enable_stretch_mode "$1" two_sites datacenter || stretched
