@@ -1,6 +1,7 @@
 package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.holdfast.protocol.agent.CephOsd;
 import io.holdfast.protocol.agent.CephStatus;
@@ -95,6 +96,24 @@ class SmallClusterRoutesTest {
         assertThat(alarms(pool(2).setReplicas(2))).contains("alarm-ceph-small");
         assertThat(alarms(pool(2))).doesNotContain("alarm-ceph");
         assertThat(manager.get("/readiness").body().toString()).doesNotContain("pool-on-one-host");
+    }
+
+    @Test
+    void noDrillCutsThePowerOfTheHostWithAllDisks() {
+        build(2);
+        agents.ceph = pool(1).build();
+        manager.post("/datastores", POOL);
+        assertThat(alarms(pool(1))).doesNotContain("alarm-ceph");
+        manager.post("/vms", """
+                {"name": "db", "cpuCores": 1, "memoryBytes": 67108864,
+                 "disks": [{"datastore": "fast", "volume": "db", "sizeBytes": 1048576}]}""");
+        assertThat(manager.post("/vms/db/actions/start", "").status()).isEqualTo(202);
+
+        await().untilAsserted(() -> assertThat(
+                        manager.post("/clusters/default/drills", "{\"kind\": \"host\", \"target\": \"host1\"}")
+                                .body()
+                                .toString())
+                .contains("it has all disks of Ceph datastore fast"));
     }
 
     @Test

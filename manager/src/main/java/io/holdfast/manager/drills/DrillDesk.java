@@ -72,6 +72,7 @@ public final class DrillDesk {
             Tasks tasks,
             SwitchOver switchOver,
             Supplier<List<Alarm>> storageAlarms,
+            BiConsumer<State, Host> storageHostGuard,
             BiConsumer<Alarm, Boolean> tell) {}
 
     private final Parts parts;
@@ -180,6 +181,9 @@ public final class DrillDesk {
                     alarms.getFirst().message().asArgument(alarms.getFirst().arguments())));
         }
         State state = loop(target).state();
+        if (target.kind() == DrillTarget.Kind.HOST && state.hosts().get(new HostId(target.id())) instanceof Host host) {
+            requireSpare(state, host);
+        }
         String guid = target.kind() == DrillTarget.Kind.HOST
                 ? Optional.ofNullable(state.hosts().get(new HostId(target.id())))
                         .flatMap(this::access)
@@ -193,6 +197,19 @@ public final class DrillDesk {
             throw new RejectedException(refusal);
         }
         return plan;
+    }
+
+    /** A healthy Ceph may still have all its disks in this host. */
+    private void requireSpare(State state, Host host) throws RejectedException {
+        try {
+            parts.storageHostGuard().accept(state, host);
+        } catch (ProblemException needed) {
+            throw new RejectedException(Rejected.reject(
+                    Rejected.Code.NOT_NOW,
+                    "",
+                    Refusal.REJECT_DRILL,
+                    Words.of(needed).asArgument()));
+        }
     }
 
     private Drill act(DrillPlan plan, String id, String actor) throws RejectedException {

@@ -2,6 +2,7 @@ package io.holdfast.manager.drills;
 
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.hosts.StorageHostGuard;
 import io.holdfast.manager.pair.ManagementRoutes;
 import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.tasks.TaskKind;
@@ -30,6 +31,7 @@ public final class DrillsFeature {
                             handOver.give(null);
                         },
                         ceph::alarmsNow,
+                        (state, host) -> StorageHostGuard.ask(ceph, state).check(state, host),
                         frame.alarms()::tell),
                 records);
         desk.start(frame.workers());
