@@ -1,14 +1,20 @@
 package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import io.holdfast.manager.volumes.Checksum;
+import io.holdfast.protocol.agent.Carried;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarFile;
 import org.junit.jupiter.api.Test;
@@ -47,6 +53,33 @@ class ExportRoutesTest extends BackupRoutesRig {
         assertThat(text("/audit")).contains("/ova/content");
         runs();
         assertThat(manager.get("/vms/web/ova/content").code()).isEqualTo("export-not-off");
+    }
+
+    @Test
+    void aStartCutsTheOvaOffAndTheAuditSaysWhy() throws Exception {
+        agents.transfers.holdsExports = true;
+        var export =
+                CompletableFuture.supplyAsync(() -> manager.get("/vms/web/ova/content"), Thread::startVirtualThread);
+        var disk = agents.transfers.downloads.take();
+        disk.onNext(Carried.newBuilder()
+                .setData(ByteString.fromHex("0000000000000004"))
+                .build());
+        runs();
+        disk.onNext(
+                Carried.newBuilder().setData(ByteString.copyFromUtf8("disk")).build());
+
+        assertThatThrownBy(export::join).hasCauseInstanceOf(UncheckedIOException.class);
+        until(() -> text("/audit?outcome=refused").contains("/ova/content"));
+        assertThat(reasonOfLastEntry(manager, "&outcome=refused")).isEqualTo("export-not-off");
+    }
+
+    /** Empty: an error inside. A download's last entry is stored only after its connection was cut. */
+    static String reasonOfLastEntry(RestClient root, String filter) {
+        return await().until(
+                        () -> root.get("/audit?limit=1" + filter).items().path(0),
+                        entry -> !entry.path("outcome").asText().equals("begun"))
+                .at("/details/code")
+                .asText();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,7 +72,7 @@ class OpenApiFuzzTest {
                         .isEqualTo(client.done);
             }
             assertThat(wrong).as("of %d answers (seed %d)", sent, SEED).isEmpty();
-            System.out.println("502 or 503: " + excused);
+            System.out.println("502, 503 or cut off: " + excused);
             assertThat(excused).hasSizeLessThanOrEqualTo(MOST_EXCUSED);
             assertThat(sent).isEqualTo(REQUESTS);
         }
@@ -101,17 +102,22 @@ class OpenApiFuzzTest {
         /** Changes that were answered as carried out, by operation. */
         final Map<String, Integer> done = new TreeMap<>();
 
-        /** Answers with 502 or 503. They depend on how the clients meet, and on the machine's speed. */
+        /**
+         * Answers with 502 or 503, and exports that were cut off. They depend on how the clients meet, and on the
+         * machine's speed.
+         */
         final List<String> excused = new ArrayList<>();
 
         final Set<String> unknown = new HashSet<>();
         int sent;
+        private final RestClient root;
         private final int start;
         private final int port;
         private final String token;
         private final RandomRequests requests;
 
         Client(TestManager root, int number) {
+            this.root = root;
             name = "fuzz-client-" + number;
             start = number * DOCUMENT.operations().size() / CLIENTS;
             requests = new RandomRequests(DOCUMENT, SEED * CLIENTS + number);
@@ -146,7 +152,18 @@ class OpenApiFuzzTest {
         /** Whether the connection stays. */
         private boolean ask(RestClient rest, ApiDocument.Operation operation) {
             RandomRequests.Request request = requests.of(operation);
-            Answer answer = rest.send(operation.method(), request.path(), request.body(), request.headers());
+            Answer answer;
+            try {
+                answer = rest.send(operation.method(), request.path(), request.body(), request.headers());
+            } catch (UncheckedIOException cut) {
+                if (!operation.name().equals("GET /vms/{vm}/ova/content")) {
+                    throw cut;
+                }
+                // As the document promises: another client has started the VM during its export.
+                String reason = ExportRoutesTest.reasonOfLastEntry(root, "&actor=" + name);
+                (reason.isEmpty() ? wrong : excused).add(request.path() + " was cut off: " + reason);
+                return false;
+            }
             String what = operation.method() + " " + request.path() + " " + request.body() + ": " + answer.status()
                     + " " + answer.body();
             // 502: a host could not do it, for another client has just stopped the VM.

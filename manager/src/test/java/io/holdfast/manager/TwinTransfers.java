@@ -30,6 +30,9 @@ final class TwinTransfers {
     /** Downloads of volumes named web-download…, for the test to feed. */
     final BlockingQueue<StreamObserver<Carried>> downloads = new LinkedBlockingQueue<>();
 
+    /** The disks of an OVA come to {@link #downloads} too. */
+    volatile boolean holdsExports;
+
     /** Disks that have arrived. The host answers when the test says so. */
     final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
 
@@ -79,7 +82,7 @@ final class TwinTransfers {
         } else if (command.getSendVolume().getFile().startsWith("web-download")
                 || command.hasSendVmdk()
                 || (unattended && command.hasSendVolume())) {
-            new Sending(host, manager, unattended || command.hasSendVmdk()).call.onNext(greeting);
+            new Sending(host, manager, unattended || (command.hasSendVmdk() && !holdsExports)).call.onNext(greeting);
         } else if (command.hasOpenScreen()) {
             manager.dialled(host, new TwinHost.TwinCall()).onNext(greeting);
         } else if (command.hasSendVolume()) {
