@@ -140,7 +140,7 @@ public final class InstallationCommand implements Callable<Integer> {
         file.ifPresent(StoryResult::checkWritable);
         Path folder = packages == null ? programs.home().resolve("target/packages") : packages.toAbsolutePath();
         if (LabLauncher.inside()) {
-            Path former = programs.home().resolve(InstalledUpgrade.FOLDER);
+            Path former = programs.home().resolve(FormerRelease.FOLDER);
             Path checkout = from == null ? programs.home() : former;
             Path typed = checkout.resolve(ManualPage.in(checkout, page == null ? Path.of(Installation.PAGE) : page));
             Installation installation = from == null
@@ -159,7 +159,7 @@ public final class InstallationCommand implements Callable<Integer> {
             }
             if (from != null) {
                 Progress.Step step = progress.begin("the packages of " + from);
-                InstalledUpgrade.prepare(programs, from, folder);
+                FormerRelease.prepare(programs, from, folder);
                 step.done("by its own launcher");
             }
             Progress.Step step = progress.begin("Debian " + release);

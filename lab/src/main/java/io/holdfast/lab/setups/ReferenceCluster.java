@@ -7,6 +7,7 @@ import io.holdfast.lab.ControlServer;
 import io.holdfast.lab.client.ManagerClient;
 import io.holdfast.lab.client.RootKey;
 import io.holdfast.lab.installation.DebianServer;
+import io.holdfast.lab.installation.FormerRelease;
 import io.holdfast.lab.installation.Installation;
 import io.holdfast.lab.installation.InstallationCommand;
 import io.holdfast.lab.installation.InstalledCeph;
@@ -108,6 +109,11 @@ public final class ReferenceCluster {
             return false;
         }
 
+        /** The servers get the packages and the manual of the release in {@link FormerRelease#FOLDER}. */
+        default boolean formerRelease() {
+            return false;
+        }
+
         default void addDisks(LoopDisks disks, DebianServer server) {
             disks.add(server, "sdb");
         }
@@ -187,7 +193,8 @@ public final class ReferenceCluster {
                 : base(programs);
     }
 
-    private DebianServer newServer(int number) {
+    /** With a clean Debian, and without power. */
+    DebianServer newServer(int number) {
         Path base = base(programs, variant);
         return new DebianServer(
                 number, (variant.minimal() ? "" : base.resolve("ready") + ":") + base.resolve("clean"), paths, fabric);
@@ -210,7 +217,9 @@ public final class ReferenceCluster {
             blocks(Path.of(Installation.PAGE)).stream()
                     .filter(block -> block.text().contains("install.sh"))
                     .forEach(block -> install(progress, block));
-            Cluster.step(progress, "BMCs", _ -> bmcKinds());
+            if (!variant.formerRelease()) {
+                Cluster.step(progress, "BMCs", _ -> bmcKinds());
+            }
             blocks(Installation.PAIR_PAGE).forEach(block -> type(progress, block));
             takeRootKey();
             awaitPair();
@@ -291,7 +300,9 @@ public final class ReferenceCluster {
     }
 
     private String boot() {
-        DebianServer.equipLab(programs.home().resolve("target/packages"));
+        DebianServer.equipLab(programs.home()
+                .resolve(variant.formerRelease() ? FormerRelease.FOLDER : "target")
+                .resolve("packages"));
         fabric.build();
         new ControlServer(paths, new SetupControl(this)::obey).start(ReferenceCluster::connect);
         if (setup == Setup.NFS) {
@@ -385,7 +396,9 @@ public final class ReferenceCluster {
     }
 
     private List<ManualPage.Block> blocks(Path page) {
-        return ManualPage.read(programs.home().resolve(page));
+        return ManualPage.read(programs.home()
+                .resolve(variant.formerRelease() ? FormerRelease.FOLDER : "")
+                .resolve(page));
     }
 
     private void type(Progress progress, ManualPage.Block block) {
@@ -432,11 +445,11 @@ public final class ReferenceCluster {
     }
 
     /** Either node may lead after a fault. Ceph's first monitor takes the lead back by itself. */
-    void makeFirstLead() {
+    void makeLead(DebianServer node) {
         awaitPair();
-        if (!leader().equals(first().name())) {
-            first().type("holdfast ha switch-over");
-            await(() -> leader().equals(first().name()), "the first node does not lead");
+        if (!leader().equals(node.name())) {
+            node.type("holdfast ha switch-over");
+            await(() -> leader().equals(node.name()), node.name() + " does not lead");
             awaitPair();
         }
     }

@@ -45,7 +45,11 @@ final class SetupGuests {
     }
 
     GuestTimeline timeline(DebianServer home) {
-        return logs.of(vm(home));
+        return timeline(vm(home));
+    }
+
+    GuestTimeline timeline(String vm) {
+        return logs.of(vm);
     }
 
     void start(Terminal terminal) {
@@ -78,17 +82,23 @@ final class SetupGuests {
     }
 
     private void create(DebianServer home, String datastore) {
-        Path disk = shared.resolve(vm(home) + ".raw");
-        SectorGuest.install(vm(home), disk, false);
+        define(vm(home), datastore, false);
+        cluster.first().type("""
+                holdfast rule hosts %1$s-home %1$s --on %2$s
+                holdfast vm start %1$s
+                """.formatted(vm(home), home.name()));
+    }
+
+    /** Makes a stopped VM with that guest. */
+    void define(String vm, String datastore, boolean encrypted) {
+        SectorGuest.install(vm, shared.resolve(vm + ".raw"), false);
         // The guest sends no flush. On virtio-blk, QEMU then flushes each of its writes.
         cluster.first().type("""
                 truncate -s 32M /mnt/backup/%1$s.raw
                 qemu-img convert -O qcow2 /mnt/backup/%1$s.raw %1$s.qcow2
-                holdfast volume upload %1$s %1$s.qcow2 --datastore %2$s
-                holdfast vm create %1$s --cpu 1 --memory 64MiB --disk %2$s:%1$s:32MiB --disk-bus virtio-blk
-                holdfast rule hosts %1$s-home %1$s --on %3$s
-                holdfast vm start %1$s
-                """.formatted(vm(home), datastore, home.name()));
+                holdfast volume upload %1$s %1$s.qcow2 --datastore %2$s %3$s
+                holdfast vm create %1$s --cpu 1 --memory 64MiB --disk %2$s:%1$s:32MiB --disk-bus virtio-blk %3$s
+                """.formatted(vm, datastore, encrypted ? "--encrypted" : ""));
     }
 
     /** Migrates each guest to its own server, and waits until all write. */
@@ -103,9 +113,13 @@ final class SetupGuests {
         awaitWrites();
     }
 
-    /** Where that server's guest runs; empty while it does not. */
     private String host(DebianServer home) {
-        var vm = cluster.client().get("/vms/" + vm(home));
+        return host(vm(home));
+    }
+
+    /** Where that guest runs; empty while it does not. */
+    String host(String name) {
+        var vm = cluster.client().get("/vms/" + name);
         return vm.path("state").asText().equals("running") ? vm.at("/host/name").asText() : "";
     }
 

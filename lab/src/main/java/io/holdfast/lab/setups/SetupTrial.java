@@ -71,7 +71,7 @@ final class SetupTrial {
         if (fault == Case.HANG_SIGN) {
             victim.connectBmc();
         }
-        cluster.makeFirstLead();
+        cluster.makeLead(cluster.first());
         long leading = SetupGuests.now();
         cluster.awaitWell();
         guests.bringHome();

@@ -169,7 +169,7 @@ public final class TwoHostsStory extends SetupStory {
     }
 
     private static String joinThird(ReferenceCluster cluster) {
-        cluster.makeFirstLead();
+        cluster.makeLead(cluster.first());
         return cluster.join(cluster.server("server3"));
     }
 

@@ -16,6 +16,8 @@ import io.holdfast.lab.management.EpochCheck;
 import io.holdfast.lab.management.ManagementMachine;
 import io.holdfast.lab.management.ManagementPair;
 import io.holdfast.lab.management.WriteClient;
+import io.holdfast.lab.setups.CephSoak;
+import io.holdfast.lab.setups.Setup;
 import io.holdfast.lab.system.Clock;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.StoryResult;
@@ -99,6 +101,12 @@ public final class Soak implements Callable<Integer> {
     @Nullable
     Path json;
 
+    @Option(
+            names = "--setup",
+            description = "ceph: the walk and faults on that reference set-up, with shipped settings")
+    @Nullable
+    String setup;
+
     private final Map<String, Integer> done = new TreeMap<>();
     private long writesChecked;
 
@@ -107,6 +115,12 @@ public final class Soak implements Callable<Integer> {
         LabOptions options = size.options(true);
         if (!(hours > 0 && hours <= 1000)) {
             throw new LabException("--hours " + hours + ": more than 0, and 1000 at most");
+        }
+        if (setup != null) {
+            LabException.require(
+                    options.equals(new LabLauncher.Size().options(true)),
+                    "--setup builds a fixed cluster; leave out all options but --hours, --seed, --json and --keep");
+            return new CephSoak(Setup.named(setup), hours, seed, json, size.keep).call();
         }
         if (options.hosts() < 3 || options.vms() < 1) {
             throw new LabException("a soak needs three hosts or more, and a VM");

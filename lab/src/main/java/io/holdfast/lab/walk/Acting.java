@@ -332,14 +332,8 @@ final class Acting {
         List<Integer> hit = new ArrayList<>();
         return new Job()
                 .then(() -> {
-                    hit.addAll(guestsOn(model, host));
-                    // By the manual, a host that dies loses the changes of its guests' firmware that it is still
-                    // saving.
-                    if (hit.stream().anyMatch(vm -> model.vm(vm).hardware().uefi())) {
-                        Waiting.pause(site.patienceMillis() / SAVES_PER_PATIENCE);
-                    }
+                    hit.addAll(expectRestarts(model, host));
                     site.powerCut(host);
-                    ledger.restarted.addAll(hit);
                 })
                 .then(() -> hit.forEach(vm -> view.await(
                         () -> view.vm(vm),
@@ -347,6 +341,17 @@ final class Acting {
                                 && !now.at("/host/name").asText().equals(host),
                         "a VM is stranded beside a healthy host")))
                 .then(() -> site.powerOn(host));
+    }
+
+    /** Before that host dies. Gives its guests. */
+    List<Integer> expectRestarts(Model model, String host) {
+        List<Integer> hit = guestsOn(model, host);
+        // By the manual, a host that dies loses the changes of its guests' firmware that it is still saving.
+        if (hit.stream().anyMatch(vm -> model.vm(vm).hardware().uefi())) {
+            Waiting.pause(site.patienceMillis() / SAVES_PER_PATIENCE);
+        }
+        ledger.restarted.addAll(hit);
+        return hit;
     }
 
     private List<Integer> guestsOn(Model model, String host) {

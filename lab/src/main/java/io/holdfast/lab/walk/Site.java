@@ -67,6 +67,11 @@ public interface Site {
         return DATASTORES;
     }
 
+    /** The names of volumes on those datastores that the walk leaves alone. */
+    default List<String> otherVolumes() {
+        return List.of();
+    }
+
     ManagerClient client();
 
     /** Where the manager takes WebSockets. */

@@ -53,6 +53,8 @@ final class View {
         return api.items("/volumes").stream()
                 .filter(volume ->
                         site.datastores().contains(volume.at("/datastore/name").asText()))
+                .filter(volume ->
+                        !site.otherVolumes().contains(volume.path("name").asText()))
                 .toList();
     }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** One walk. After a violation the model of the VMs is void, so the walk ends, or begins anew without them. */
@@ -41,6 +42,26 @@ public final class Walk {
      */
     public record Report(long seed, int steps, List<Violation> violations, List<String> history) {}
 
+    /**
+     * A fault between two steps.
+     *
+     * @param host whose guests it may end; empty: it may end none
+     * @param play returns when the cluster is well again
+     */
+    public record Fault(String words, Optional<String> host, Runnable play) {}
+
+    /** What comes between the steps of a walk. */
+    public interface Course {
+        default boolean goesOn() {
+            return true;
+        }
+
+        /** @param step from 1 */
+        default Optional<Fault> after(int step) {
+            return Optional.empty();
+        }
+    }
+
     public Walk(Site site, long seed, Set<Kind> kinds) {
         this.site = site;
         this.seed = seed;
@@ -59,17 +80,27 @@ public final class Walk {
      * @param told gets the report after each step
      */
     public Report run(int steps, boolean keepGoing, Progress progress, Consumer<Report> told) {
+        return run(steps, keepGoing, new Course() {}, progress, told);
+    }
+
+    /** The same with faults. The course may end it early. */
+    public Report run(int steps, boolean keepGoing, Course course, Progress progress, Consumer<Report> told) {
         Progress.Step upload = progress.begin("the walk's guest");
         site.type("image upload " + disk(site.folder()) + " --name " + Acting.IMAGE + " --datastore "
                 + site.datastores().getFirst());
         upload.done();
         try (checking) {
-            for (boolean going = true; going && history.size() < steps; told.accept(report())) {
+            for (boolean going = true; going && history.size() < steps && course.goesOn(); told.accept(report())) {
                 Model before = model;
                 Drawing.Turn turn = drawing.next(model);
                 history.add(words(turn));
-                String title = history.size() + "/" + steps + " " + history.getLast();
-                going = judge(progress, title, history.getLast(), turn) || (keepGoing && beginAnew(before));
+                String title =
+                        history.size() + (steps == Integer.MAX_VALUE ? "" : "/" + steps) + " " + history.getLast();
+                boolean well = judge(progress, title, history.getLast(), () -> act(turn))
+                        && course.after(history.size())
+                                .map(fault -> survive(progress, fault))
+                                .orElse(true);
+                going = well || (keepGoing && beginAnew(before));
             }
             for (Vm vm : model.vms().values()) {
                 if (!vm.running()) {
@@ -103,17 +134,25 @@ public final class Walk {
     private void atEnd(Progress progress, Step step) {
         if (violations.isEmpty()) {
             String did = "after the last step: " + Words.of(model, step);
-            judge(progress, did, did, new Drawing.Turn(List.of(step), false));
+            judge(progress, did, did, () -> act(new Drawing.Turn(List.of(step), false)));
         }
     }
 
-    /** Does the turn, and says whether all is well after it. */
-    private boolean judge(Progress progress, String title, String did, Drawing.Turn turn) {
+    private boolean survive(Progress progress, Fault fault) {
+        return judge(progress, fault.words(), fault.words(), () -> {
+            fault.host().ifPresent(host -> acting.expectRestarts(model, host));
+            fault.play().run();
+            return "";
+        });
+    }
+
+    /** Does the work, which gives a remark, and says whether all is well after it. */
+    private boolean judge(Progress progress, String title, String did, Supplier<String> work) {
         Progress.Step shown = progress.begin(title);
         List<String> found;
         String remark = "";
         try {
-            remark = act(turn);
+            remark = work.get();
             found = checking.differences(model);
             for (Step.Write write : found.isEmpty() ? drawing.writes(model) : List.<Step.Write>of()) {
                 checking.write(model.vm(write.vm()), write);
