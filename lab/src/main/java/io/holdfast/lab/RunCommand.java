@@ -20,6 +20,7 @@ import io.holdfast.lab.setups.CephLifeStory;
 import io.holdfast.lab.setups.CephUpgradeStory;
 import io.holdfast.lab.setups.HostNetworksStory;
 import io.holdfast.lab.setups.OfflineStory;
+import io.holdfast.lab.setups.ReleaseUpgradeStory;
 import io.holdfast.lab.setups.TwoHostsStory;
 import picocli.CommandLine.Command;
 
@@ -41,6 +42,7 @@ import picocli.CommandLine.Command;
             AgedStory.Run.class,
             CephLifeStory.class,
             CephUpgradeStory.class,
+            ReleaseUpgradeStory.class,
             TwoHostsStory.class,
             OfflineStory.class,
             HostNetworksStory.class,
