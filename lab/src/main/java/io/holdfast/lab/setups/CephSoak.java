@@ -8,6 +8,7 @@ import io.holdfast.lab.system.StoryResult;
 import io.holdfast.lab.walk.Kind;
 import io.holdfast.lab.walk.Walk;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -162,15 +163,18 @@ public final class CephSoak extends SetupStory {
 
         /** Since the last call, only that server may have been reset, and only its guest may have booted anew. */
         private void requireNoRestarts(Optional<DebianServer> ended) {
+            List<String> found = new ArrayList<>();
             for (DebianServer server : cluster.servers()) {
                 String vm = SetupGuests.vm(server);
                 boolean excused = ended.equals(Optional.of(server));
-                LabException.require(
-                        unchanged(vm, guests.timeline(server).bootsAfter(began).size()) || excused,
-                        vm + " has booted anew, though nobody ended it");
-                LabException.require(
-                        unchanged(server.name(), server.resets()) || excused, server.name() + " was reset");
+                if (!unchanged(vm, guests.timeline(server).bootsAfter(began).size()) && !excused) {
+                    found.add(vm + " has booted anew, though nobody ended it");
+                }
+                if (!unchanged(server.name(), server.resets()) && !excused) {
+                    found.add(server.name() + " was reset");
+                }
             }
+            LabException.require(found.isEmpty(), String.join("; ", found));
         }
 
         private boolean unchanged(String name, int count) {

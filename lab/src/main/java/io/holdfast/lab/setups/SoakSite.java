@@ -12,12 +12,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The set-up {@code ceph} as the site of a walk. Its second datastore and its repository lie in a shared folder. */
+/**
+ * The set-up {@code ceph} as the site of a walk. The second datastore is another pool. The servers' shared folder would
+ * be unlike any customer's: it lies on a local file system, so its guests are neither parked nor given a grace.
+ */
 record SoakSite(ReferenceCluster cluster) implements Site {
     /** Each server has it as {@code /mnt/backup}. */
     private static final Path FOLDER = LabPaths.INSIDE.root().resolve("backup");
 
     private static final String LINK_FOLDER = "mkdir -p " + LabPaths.INSIDE.root() + "; ln -sfn /mnt/backup " + FOLDER;
+    private static final String ADD_POOL = """
+            ceph osd pool create more
+            rbd pool init more
+            export HOLDFAST_CEPH_KEY=$(ceph auth get-or-create-key client.more osd 'profile rbd pool=more' \\
+              mon "profile rbd, allow r, allow command 'osd blocklist'")
+            holdfast datastore add more --ceph 10.77.2.11,10.77.2.12,10.77.2.13/more --ceph-username more
+            """;
     private static final String LIST_QEMUS = """
             set +e
             for name in $(grep -ls ^qemu-system /proc/[0-9]*/comm); do tr '\\0' ' ' <${name%comm}cmdline; echo; done 2>/dev/null
@@ -27,7 +37,7 @@ record SoakSite(ReferenceCluster cluster) implements Site {
         for (String address : List.of(OPEN, GUARDED)) {
             Shell.run("ip", "addr", "replace", address + "/14", "dev", Network.BUSINESS.bridge());
         }
-        cluster.first().type("mkdir -m 755 /mnt/backup/store; holdfast datastore add store --path /mnt/backup/store");
+        cluster.first().type(ADD_POOL);
         client().put(
                         "/backup-repositories/" + REPOSITORY,
                         Map.of("location", "/mnt/backup/repository", "password", "a long passphrase"));
@@ -37,7 +47,7 @@ record SoakSite(ReferenceCluster cluster) implements Site {
 
     @Override
     public Storage storage() {
-        return Storage.CEPH;
+        return Storage.CEPH_ONLY;
     }
 
     @Override
@@ -47,7 +57,7 @@ record SoakSite(ReferenceCluster cluster) implements Site {
 
     @Override
     public List<String> datastores() {
-        return List.of(cluster.setup().datastore(), "store");
+        return List.of(cluster.setup().datastore(), "more");
     }
 
     @Override

@@ -23,6 +23,8 @@ public interface Site {
     enum Storage {
         DIRECTORY,
         CEPH,
+        /** The second is a pool of Ceph too. */
+        CEPH_ONLY,
         SAN;
 
         boolean isDirectory(int datastore) {
