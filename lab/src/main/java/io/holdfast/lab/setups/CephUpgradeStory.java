@@ -1,10 +1,5 @@
 package io.holdfast.lab.setups;
 
-import io.holdfast.lab.installation.DebianServer;
-import io.holdfast.lab.system.LabPaths;
-import io.holdfast.lab.system.Programs;
-import io.holdfast.lab.system.Shell;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -26,38 +21,27 @@ public final class CephUpgradeStory extends SetupStory {
 
     @Override
     void fetch() {
-        Path script = Programs.here().home().resolve("lab/src/main/resources/io/holdfast/lab/host/next-ceph.sh");
-        Shell.patiently(List.of("bash", script.toString(), base().toString()));
-    }
-
-    private Path base() {
-        return ReferenceCluster.base(Programs.here(), this);
+        fetchPackages("next-ceph", "ceph-mon", "ceph-mgr", "ceph-osd");
     }
 
     @Override
     List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster, SetupGuests guests) {
         long began = SetupGuests.now();
-        Shell.run("cp", "-r", base() + "/next-ceph", LabPaths.INSIDE.root() + "/backup");
         return List.of(
                 Map.entry("Ceph 18 on one host", () -> onOneHost(cluster)),
                 Map.entry("Ceph 18 on all hosts", () -> onAllHosts(cluster)),
                 Map.entry("--finish-ceph", () -> finish(cluster, guests, began)));
     }
 
-    private static void install(DebianServer server) {
-        server.type(
-                "DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install /mnt/backup/next-ceph/*");
-    }
-
-    private static String onOneHost(ReferenceCluster cluster) {
-        install(cluster.server("server3"));
+    private String onOneHost(ReferenceCluster cluster) {
+        installPackages("next-ceph", cluster.server("server3"));
         says(cluster.first(), FINISH, "is not finished: it runs pacific, reef");
         requireRelease(cluster, "pacific");
         return "the upgrade can't be finished yet";
     }
 
-    private static String onAllHosts(ReferenceCluster cluster) {
-        cluster.servers().subList(0, 2).forEach(CephUpgradeStory::install);
+    private String onAllHosts(ReferenceCluster cluster) {
+        cluster.servers().subList(0, 2).forEach(server -> installPackages("next-ceph", server));
         says(cluster.first(), UPGRADE, "All daemons of fast run Ceph reef");
         requireRelease(cluster, "pacific");
         return "the former release is still allowed";

@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 
 /**
  * The east is the set-up {@code ceph}, and the west is one server with a folder. Both are installed from the last
- * release, and go to this build by that release's own {@code holdfast upgrade}.
+ * release. The east goes to this build by that release's own {@code holdfast upgrade}, and the west by hand.
  */
 @Command(
         name = "release-upgrade",
@@ -28,6 +28,10 @@ import picocli.CommandLine.Command;
         description = "The last release with Ceph, an encrypted VM and a second site is upgraded to this build.")
 public final class ReleaseUpgradeStory extends SetupStory {
     private static final String RELEASE = "b79ea8f0";
+
+    /** What that release recommends, and needs for an encrypted upload. */
+    private static final String RECOMMENDED = "recommended";
+
     private static final String ENCRYPTED = "vault";
     private static final List<String> REPLICATED = List.of("ledger", ENCRYPTED);
     private static final String RECOVERY_KEY = """
@@ -47,6 +51,7 @@ public final class ReleaseUpgradeStory extends SetupStory {
 
     @Override
     void fetch() {
+        fetchPackages(RECOMMENDED, "libnbd0");
         FormerRelease.prepare(Programs.here(), RELEASE, Programs.here().home().resolve("target/packages"));
     }
 
@@ -57,7 +62,7 @@ public final class ReleaseUpgradeStory extends SetupStory {
                 Map.entry("a second site", sites::pair),
                 Map.entry("a plain and an encrypted VM are replicated", sites::replicate),
                 Map.entry("the east is upgraded", () -> sites.upgrade(cluster.server(cluster.leader()))),
-                Map.entry("the west is upgraded", () -> sites.upgrade(sites.west)),
+                Map.entry("the west is upgraded", sites::upgradeWest),
                 Map.entry("no guest has restarted", sites::requireSameBoots),
                 Map.entry("the host of the encrypted VM loses power", sites::cutPower),
                 Map.entry("the west has every write", sites::switchOver));
@@ -78,6 +83,8 @@ public final class ReleaseUpgradeStory extends SetupStory {
         String pair() {
             west.powerOn();
             west.awaitBoot();
+            Stream.concat(east.servers().stream(), Stream.of(west))
+                    .forEach(server -> installPackages(RECOMMENDED, server));
             west.type("""
                     sh /media/holdfast/install.sh setup --yes --no-bmc
                     mkdir /srv/vms
@@ -116,6 +123,15 @@ public final class ReleaseUpgradeStory extends SetupStory {
             beganMillis = SetupGuests.now();
             figures.put("firstCopyComparedBytes", comparedBytes());
             return "the first copies have compared " + comparedBytes() + " bytes";
+        }
+
+        /** That release's command refuses a single host, whose lease nobody else reads. */
+        String upgradeWest() {
+            west.type(
+                    "DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /media/holdfast/next/holdfast-{cli,host,manager}_*.deb");
+            east.await(
+                    () -> west.type("holdfast host list").contains(west.name()), "the west's manager does not answer");
+            return upgrade(west);
         }
 
         /** The counters begin anew with each agent of the east, so any comparison since its upgrade shows. */

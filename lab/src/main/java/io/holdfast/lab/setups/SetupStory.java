@@ -9,6 +9,9 @@ import io.holdfast.lab.evidence.JournalCheck;
 import io.holdfast.lab.installation.DebianServer;
 import io.holdfast.lab.machines.HostPrograms;
 import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Programs;
+import io.holdfast.lab.system.Shell;
 import io.holdfast.lab.system.StoryResult;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -32,6 +36,24 @@ abstract class SetupStory implements Callable<Integer>, ReferenceCluster.Variant
 
     /** Runs outside the lab, where there is a network. */
     void fetch() {}
+
+    /** Fetches these packages of Debian 13 under that name, with what the servers lack for them. */
+    void fetchPackages(String name, String... packages) {
+        Path script = Programs.here().home().resolve("lab/src/main/resources/io/holdfast/lab/host/trixie-packages.sh");
+        Shell.patiently(
+                Stream.concat(Stream.of("bash", script.toString(), base().toString(), name), Stream.of(packages))
+                        .toList());
+    }
+
+    void installPackages(String name, DebianServer server) {
+        Shell.run("cp", "-ru", base().resolve(name).toString(), LabPaths.INSIDE.root() + "/backup");
+        server.type("DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install /mnt/backup/" + name
+                + "/*");
+    }
+
+    private Path base() {
+        return ReferenceCluster.base(Programs.here(), this);
+    }
 
     Setup setup() {
         return Setup.CEPH;

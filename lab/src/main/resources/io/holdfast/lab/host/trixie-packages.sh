@@ -1,9 +1,11 @@
 #!/bin/bash
-# next-ceph.sh BASE: fetches into BASE/next-ceph what a Debian 12 of debian-base.sh needs to install Debian 13's Ceph.
+# trixie-packages.sh BASE NAME PACKAGE...: fetches into BASE/NAME what a system of debian-base.sh needs to install these
+# packages of Debian 13.
 # Does nothing when that folder is up to date.
 set -euo pipefail
 if [ "${HOLDFAST_OWN_MOUNTS:-}" != 1 ]; then HOLDFAST_OWN_MOUNTS=1 exec unshare --mount --propagation private bash "$0" "$@"; fi
-base=$1 folder=$1/next-ceph
+base=$1 folder=$1/$2
+shift 2
 if [ "$folder" -nt "$base/made-of" ] && [ "$folder" -nt "$0" ]; then exit 0; fi
 rm -rf "$folder" "$folder.new"
 mount --mkdir -t tmpfs -o mode=755 tmpfs "$folder.work"
@@ -13,6 +15,6 @@ mount -t overlay overlay -o "lowerdir=$base/ready:$base/clean,upperdir=added,wor
 mount -t proc proc both/proc
 find both/etc/apt \( -name '*.list' -o -name '*.sources' \) -exec sed -i s/bookworm/trixie/g {} +
 chroot both sh -ec 'apt-get clean; apt-get -qq update
-  apt-get -qq -y --no-install-recommends --download-only install ceph-mon ceph-mgr ceph-osd'
+  apt-get -qq -y --no-install-recommends --download-only install "$@"' sh "$@"
 cp both/var/cache/apt/archives/*.deb "$folder.new"
 mv "$folder.new" "$folder"
