@@ -60,7 +60,7 @@ public final class Main {
               a bench has written with --json at this commit, as the result NAME. The last word says whether other programs ran.
 
             ./holdfast bench [--json] [--quick] [NAME...]
-              Runs the benchmarks of the decision core (JMH) and prints each figure beside its target. Takes about two minutes.
+              Runs the benchmarks of the decision core (JMH) and prints each figure beside its target. Takes several minutes.
               NAME     only these: StepBenchmark, PlanBenchmark, RackBenchmark, ReserveBenchmark
               --quick  a tenth of the time; the figures are rough
               --json   {"results": [{"benchmark", "what", "value", "error", "unit", "target", "met"}]}
@@ -134,8 +134,10 @@ public final class Main {
     }
 
     private static ChainedOptionsBuilder options(List<String> words, boolean quick, boolean json) {
-        ChainedOptionsBuilder options =
-                new OptionsBuilder().jvmArgs("-Xmx2g", "-XX:+UseSerialGC").shouldFailOnError(true);
+        // Java's warning about JMH would stand in the JSON.
+        ChainedOptionsBuilder options = new OptionsBuilder()
+                .jvmArgs("-Xmx2g", "-XX:+UseSerialGC", "--sun-misc-unsafe-memory-access=allow")
+                .shouldFailOnError(true);
         options.verbosity(json || quick ? VerboseMode.SILENT : VerboseMode.NORMAL);
         for (String word : words.isEmpty() ? List.of("io.holdfast.bench") : words) {
             options.include(word);

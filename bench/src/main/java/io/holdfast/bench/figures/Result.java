@@ -38,6 +38,11 @@ record Result(String command, String commit, String day, String machine, boolean
                 .collect(Collectors.joining(" / "));
     }
 
+    String ratioTo(Result other, String path, String statistic) {
+        return String.format(
+                Locale.ROOT, "%.2f", number(at(path), statistic, path) / other.number(other.at(path), statistic, path));
+    }
+
     private JsonNode at(String path) {
         JsonNode node = result;
         for (String key : path.split("/", -1)) {

@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 
 /**
  * {@code ./holdfast bench tables}. Each paragraph of {@code bench/figures/tables.txt} is a name and a table, in which
- * <code>{RESULT:PATH:STATISTICS:DECIMALS}</code> stands for a {@link Result#figure figure}. The table goes between the
- * markers of that name in a page of {@code docs/reference}.
+ * <code>{RESULT:PATH:STATISTICS:DECIMALS}</code> stands for a {@link Result#figure figure}, and <code>
+ * {RESULT/OTHER:PATH:STATISTIC}</code> for the ratio of two. The table goes between the markers of that name in a page
+ * of {@code docs/reference}.
  */
 public final class Tables {
     private static final JsonMapper JSON = new JsonMapper();
@@ -122,14 +123,23 @@ public final class Tables {
     private static String filled(String table, Map<String, Result> results) {
         Set<Result> used = new LinkedHashSet<>();
         String filled = FIGURE.matcher(table).replaceAll(figure -> {
-            Result result = results.get(figure.group(1));
-            if (result == null) {
-                throw new IllegalArgumentException("bench/figures lacks " + figure.group(1) + ".json");
-            }
-            used.add(result);
-            return result.figure(figure.group(2), figure.group(3), figure.group(4));
+            List<Result> named = Stream.of(figure.group(1).split("/", 2))
+                    .map(name -> named(results, name))
+                    .toList();
+            used.addAll(named);
+            return named.size() == 1
+                    ? named.getFirst().figure(figure.group(2), figure.group(3), figure.group(4))
+                    : named.getFirst().ratioTo(named.getLast(), figure.group(2), figure.group(3));
         });
         return "\n" + filled + "\n\n" + used.stream().map(Result::source).collect(Collectors.joining()) + "\n";
+    }
+
+    private static Result named(Map<String, Result> results, String name) {
+        Result result = results.get(name);
+        if (result == null) {
+            throw new IllegalArgumentException("bench/figures lacks " + name + ".json");
+        }
+        return result;
     }
 
     private static List<Path> files(Path folder, String ending) throws IOException {

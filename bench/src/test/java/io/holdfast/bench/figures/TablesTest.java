@@ -52,6 +52,20 @@ class TablesTest {
         assertThat(home.resolve("bench/figures/one.json")).content().contains("abc");
     }
 
+    @Test
+    void twoResultsGiveARatioAndBothAreNamed() throws Exception {
+        Path page = checkout();
+        write("bench/figures/tables.txt", "t\n| {one/two:hang/millis:median} |\n");
+        write("bench/figures/two.json", """
+                {"command": "lab bench two", "commit": "def", "day": "2026-01-01", "machine": "", "carriedOver": false,
+                 "result": {"hang": {"millis": [9000, 8000, 1000]}}}
+                """);
+
+        assertThat(new Tables(home).run(List.of())).isZero();
+
+        assertThat(page).content().contains("| 0.25 |", "lab bench one", "lab bench two");
+    }
+
     private int take(String json) throws IOException {
         return new Tables(home).run(List.of("one", write("fresh.json", json).toString(), "quiet"));
     }
