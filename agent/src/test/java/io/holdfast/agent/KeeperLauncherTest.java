@@ -1,7 +1,6 @@
 package io.holdfast.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ class KeeperLauncherTest {
 
     @BeforeEach
     void java() throws Exception {
-        assumeTrue(Files.exists(Path.of("/proc/self/autogroup")), "this kernel does not group by session");
         Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\ncat /proc/self/autogroup\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
