@@ -47,10 +47,9 @@ class PassthroughHistoriesTest {
 
     @Test
     void liveMigrationIsFound() {
-        assertFound(
-                "migrates live",
-                new CutCore(Cut.cut("LiveTargets", "hasPassthrough", false))::rules,
-                FaultKind.OPERATOR_MOVES);
+        CutCore core = new CutCore(
+                Cut.cut("VmConditions", "hasPassthrough", false), Cut.cut("LiveTargets", "hasPassthrough", false));
+        assertFound("migrates live", core::rules, FaultKind.OPERATOR_MOVES);
     }
 
     @Test

@@ -97,10 +97,9 @@ class SharedDiskHistoriesTest {
 
     @Test
     void memberThatMigratesLiveIsFound() {
-        assertFound(
-                "MembersNeverWake",
-                new CutCore(Cut.cut("LiveTargets", "sharesDisks", false))::rules,
-                FaultKind.OPERATOR_MOVES);
+        CutCore core = new CutCore(
+                Cut.cut("VmConditions", "sharesDisks", false), Cut.cut("LiveTargets", "sharesDisks", false));
+        assertFound("MembersNeverWake", core::rules, FaultKind.OPERATOR_MOVES);
     }
 
     @Test
