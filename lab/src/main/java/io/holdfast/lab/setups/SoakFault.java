@@ -61,7 +61,11 @@ enum SoakFault {
             }
             case MANAGER_KILL -> victim.type("kill -9 " + Footprints.PID_OF_MANAGER);
             case DATABASE_KILL -> victim.type("kill -9 $(pidof mariadbd)");
-            default -> victim.type("systemctl kill --kill-whom main --signal KILL '" + unit + "'");
+            default -> {
+                // Debian starts an OSD only three times in 30 minutes, and a monitor five times.
+                victim.type("systemctl reset-failed '" + unit + "'");
+                victim.type("systemctl kill --kill-whom main --signal KILL '" + unit + "'");
+            }
         }
         if (!fatal()) {
             Waiting.pause(AFTERMATH_MILLIS);
