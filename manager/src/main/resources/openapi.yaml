@@ -26,7 +26,7 @@ paths:
       x-role: open
       security: []
       summary: The manager itself and the cluster in figures
-      description: Who has not signed in is told only who leads, as the supervisor asks.
+      description: 'A caller who has not signed in, or who sends the header `Prefer: return=minimal`, is told only who leads. That answer never waits for the database.'
       parameters: [{$ref: '#/components/parameters/CountProtected'}]
       responses:
         '200': {description: Status, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}

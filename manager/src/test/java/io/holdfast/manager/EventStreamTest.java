@@ -105,6 +105,9 @@ class EventStreamTest {
             assertThat(figures.path("vms").fieldNames())
                     .toIterable()
                     .containsExactly("total", "running", "recovering", "waiting");
+            JsonNode minimal =
+                    manager.get("/status", "Prefer", "return=minimal").body();
+            assertThat(minimal.fieldNames()).toIterable().contains("role").doesNotContain("vms", "alarms");
         }
     }
 

@@ -103,13 +103,15 @@ public final class StatusRoutes {
     /** Its operations. */
     public List<Route> routes() {
         return List.of(
-                Route.get(
-                        "/status",
-                        context -> Answers.json(
-                                context,
-                                Doorkeeper.caller(context).isPresent() ? figures(countsProtected(context)) : leader())),
+                Route.get("/status", this::show),
                 Route.get("/openapi.yaml", StatusRoutes::document),
                 Route.get("/events/stream", this::stream));
+    }
+
+    /** The figures may wait for the database. A supervisor would take that for a hung manager, so it asks for none. */
+    private void show(Context context) {
+        boolean minimal = Doorkeeper.caller(context).isEmpty() || "return=minimal".equals(context.header("Prefer"));
+        Answers.json(context, minimal ? leader() : figures(countsProtected(context)));
     }
 
     private static void document(Context context) throws IOException {

@@ -71,7 +71,7 @@ final class HttpProbe {
 
     Result get(URI address, Duration timeLimit) throws InterruptedException {
         HttpRequest.Builder asked = HttpRequest.newBuilder(address);
-        asked.timeout(timeLimit);
+        asked.timeout(timeLimit).header("Prefer", OwnManager.MINIMAL);
         if ("http".equals(address.getScheme())) {
             // On a connection of its own: one that is kept answers long after the listener has died, and clients find
             // nobody.

@@ -39,6 +39,9 @@ public record OwnManager(Path socket, Path rootKey) {
     /** The status with which the port leads to HTTPS. */
     public static final int REDIRECT = 308;
 
+    /** As the header {@code Prefer}, it asks for the status without figures. Those wait while the database stalls. */
+    public static final String MINIMAL = "return=minimal";
+
     private static final Pattern ANSWER = Pattern.compile("(?s)HTTP/1\\.\\d (\\d{3}).*?\r\n\r\n(.*)");
 
     /** What the manager said. */
@@ -74,7 +77,7 @@ public record OwnManager(Path socket, Path rootKey) {
      * @throws HttpTimeoutException there was no whole answer within the limit
      */
     public Answer glance(URI address, Duration limit) throws IOException {
-        return overSocket(address, Map.of("Authorization", "Bearer nobody"), "", limit);
+        return overSocket(address, Map.of("Authorization", "Bearer nobody", "Prefer", MINIMAL), "", limit);
     }
 
     private static Answer atPort(URI address, Map<String, String> headers, String json, Duration limit)

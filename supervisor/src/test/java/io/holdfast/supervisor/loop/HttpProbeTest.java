@@ -52,9 +52,11 @@ class HttpProbeTest {
     @Test
     void aManagerThatOnlyRedirectsIsAskedOverItsSocket(@TempDir Path folder) throws Exception {
         List<String> keys = new CopyOnWriteArrayList<>();
+        List<String> preferences = new CopyOnWriteArrayList<>();
         HttpServer port = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         port.createContext("/", exchange -> {
             keys.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+            preferences.add(String.valueOf(exchange.getRequestHeaders().getFirst("Prefer")));
             exchange.sendResponseHeaders(OwnManager.REDIRECT, -1);
             exchange.close();
         });
@@ -68,7 +70,9 @@ class HttpProbeTest {
         HttpProbe probe = new HttpProbe();
         try (listener) {
             Thread.ofVirtual().start(() -> echoTwice(listener));
-            assertThat(probe.get(manager, address, LIMIT).toString()).contains("200", "GET /api/v1/status ");
+            assertThat(probe.get(manager, address, LIMIT).toString())
+                    .contains("200", "GET /api/v1/status ", "Prefer: return=minimal");
+            assertThat(preferences).containsExactly("return=minimal");
             assertThat(manager.ask(address, "{}", LIMIT).body())
                     .startsWith("POST ")
                     .endsWith("\r\n\r\n{}");
