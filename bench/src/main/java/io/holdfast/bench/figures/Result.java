@@ -11,17 +11,14 @@ import org.jspecify.annotations.Nullable;
  * One run of a bench, as a file in {@code bench/figures} keeps it.
  *
  * @param command what follows {@code ./holdfast}
- * @param machine {@code quiet}, {@code busy}, or empty where that was not noted
- * @param carriedOver the bench's own file is lost. The figures are those that the manual of this commit printed, and a
- *     list of trials may be an object with its {@code count}, {@code min}, {@code median} and {@code max}
+ * @param machine {@code quiet} or {@code busy}
  * @param result what the bench writes with {@code --json}
  */
-record Result(String command, String commit, String day, String machine, boolean carriedOver, JsonNode result) {
+record Result(String command, String commit, String day, String machine, JsonNode result) {
 
     /** Says where the figures come from. */
     String source() {
-        return "- `" + command + "`:\n  " + (machine.isEmpty() ? "" : machine + ", ") + "commit " + commit
-                + (carriedOver ? ", carried over" : "") + "\n";
+        return "- `" + command + "`:\n  " + machine + ", commit " + commit + "\n";
     }
 
     /**
@@ -68,10 +65,9 @@ record Result(String command, String commit, String day, String machine, boolean
                 default -> throw new IllegalArgumentException(path + " is a list, and has no " + statistic);
             };
         }
-        JsonNode number = statistic.equals("value") ? node : node.path(statistic);
-        if (!number.isNumber()) {
+        if (!statistic.equals("value") || !node.isNumber()) {
             throw new IllegalArgumentException("the result lacks " + path + ". Measure it by ./holdfast " + command);
         }
-        return number.asDouble();
+        return node.asDouble();
     }
 }

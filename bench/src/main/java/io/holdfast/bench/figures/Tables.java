@@ -70,7 +70,6 @@ public final class Tables {
                 git("describe", "--always", "--dirty=+", "--abbrev=8", "--exclude=*"),
                 git("log", "-1", "--format=%cs"),
                 words.get(2),
-                false,
                 JSON.readTree(Path.of(words.get(1)).toFile()));
     }
 

@@ -25,10 +25,10 @@ class TablesTest {
     }
 
     @Test
-    void aFreshResultReplacesWhatWasCarriedOver() throws Exception {
+    void aFreshResultReplacesTheKeptOne() throws Exception {
         Path page = checkout();
         assertThat(new Tables(home).run(List.of())).isZero();
-        assertThat(page).content().contains("| 5 | 1.0 / 2.0 / 3.0 s |", "commit abc, carried over");
+        assertThat(page).content().contains("| 3 | 1.0 / 2.0 / 3.0 s |", "busy, commit abc");
 
         assertThat(take("{\"hang\": {\"millis\": [4000, 1500, 9000, 2000]}}")).isZero();
 
@@ -57,7 +57,7 @@ class TablesTest {
         Path page = checkout();
         write("bench/figures/tables.txt", "t\n| {one/two:hang/millis:median} |\n");
         write("bench/figures/two.json", """
-                {"command": "lab bench two", "commit": "def", "day": "2026-01-01", "machine": "", "carriedOver": false,
+                {"command": "lab bench two", "commit": "def", "day": "2026-01-01", "machine": "quiet",
                  "result": {"hang": {"millis": [9000, 8000, 1000]}}}
                 """);
 
@@ -77,8 +77,8 @@ class TablesTest {
         assertThat(git.waitFor()).isZero();
         write("bench/figures/tables.txt", "t\n| {one:hang/millis:count} | {one:hang/millis:min/median/max:1} s |\n");
         write("bench/figures/one.json", """
-                {"command": "lab bench one", "commit": "abc", "day": "2026-01-01", "machine": "", "carriedOver": true,
-                 "result": {"hang": {"millis": {"count": 5, "min": 1000, "median": 2000, "max": 3000}}}}
+                {"command": "lab bench one", "commit": "abc", "day": "2026-01-01", "machine": "busy",
+                 "result": {"hang": {"millis": [2000, 3000, 1000]}}}
                 """);
         return write("docs/reference/page.md", "before\n<!-- figures:t -->\nstale\n<!-- /figures -->\nafter\n");
     }
