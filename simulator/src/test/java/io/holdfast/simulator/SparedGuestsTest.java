@@ -351,6 +351,11 @@ class SparedGuestsTest {
     }
 
     @Test
+    void guestIsNotEndedForAPlaceThatStaysPromisedToAnother() {
+        harmless(169213657, "1202730/host-replaced@243425+69858:2.1,links-flap@792730+350000:1.1");
+    }
+
+    @Test
     void parkedRunOfAVmThatIsLeftOutIsLeftOutToo() {
         harmlessInAPair(
                 9710012935L,

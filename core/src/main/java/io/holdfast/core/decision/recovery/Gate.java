@@ -64,7 +64,12 @@ public final class Gate {
         }
         notRestarted.forEach(vm -> addWaitingPartners(turn, vm, toPlace));
         if (!toPlace.isEmpty() && mayPlan(turn, host)) {
-            Plan plan = RestartPlanning.elsewhere(turn, toPlace, host, notRestarted);
+            RestartPlanning.Room room = RestartPlanning.elsewhere(turn, toPlace, host, notRestarted);
+            Plan plan = room.plan();
+            room.changedPromises().forEach((vm, to) -> {
+                Recovery recovery = requireNonNull(turn.recoveries.get(vm));
+                turn.put(recovery.promised(to, recovery.sinceWallMillis()));
+            });
             plan.refused().forEach((vm, why) -> keep(turn, vm, RestartPlanning.whyNotStarted(turn, vm, why)));
             plan.placed().forEach((vm, to) -> {
                 Recoveries.affect(turn, vm, host, verdict, evidence);

@@ -56,7 +56,7 @@ public final class PlannedEnds {
         if (vms.isEmpty()) {
             return null;
         }
-        Plan plan = RestartPlanning.elsewhere(turn, vms, host, List.of());
+        Plan plan = RestartPlanning.elsewhere(turn, vms, host, List.of()).plan();
         for (Vm vm : vms) {
             if (!plan.placed().containsKey(vm.id())) {
                 Waiting why =

@@ -454,13 +454,19 @@ public final class RestartPlanning {
     }
 
     /**
+     * @param plan for the VMs that were asked about
+     * @param changedPromises VMs that were promised room on one host, and must take this one for the plan to hold
+     */
+    record Room(Plan plan, Map<VmId, HostId> changedPromises) {}
+
+    /**
      * Where these VMs of one host could start now, if their runs were ended. Two guests shall not be ended for one
      * place. So VMs that were promised room or wait to start keep theirs, and those of a higher priority on other
      * failed hosts go first.
      *
      * @param givingWay runs that would be ended for the VMs that a strict rule ties to them
      */
-    static Plan elsewhere(StepDraft turn, List<Vm> vms, HostId except, List<VmId> givingWay) {
+    static Room elsewhere(StepDraft turn, List<Vm> vms, HostId except, List<VmId> givingWay) {
         TreeMap<VmId, HostId> placed = new TreeMap<>();
         TreeMap<VmId, Waiting> refused = new TreeMap<>();
         Map<VmId, PlanVm> demands = new LinkedHashMap<>();
@@ -497,11 +503,12 @@ public final class RestartPlanning {
         Map<VmId, HostId> promised = demands.isEmpty()
                 ? Map.of()
                 : planOnSoundHosts(turn, List.copyOf(demands.values())).placed();
-        // What has no run starts before these runs have ended, so it can't make way for them.
-        Predicate<VmId> runs =
-                vm -> Objects.requireNonNull(turn.recoveries.get(vm)).stage() == Stage.ISOLATING;
+        // What has no run starts before these runs have ended, and what a person moves goes where it was sent.
+        Predicate<VmId> makesWay = vm -> turn.recoveries.get(vm) instanceof Recovery recovery
+                && recovery.stage() == Stage.ISOLATING
+                && recovery.failover() != null;
         promised.forEach(
-                (vm, to) -> demands.computeIfPresent(vm, (id, its) -> runs.test(id) ? its : onlyOn(turn, its, to)));
+                (vm, to) -> demands.computeIfPresent(vm, (id, its) -> makesWay.test(id) ? its : onlyOn(turn, its, to)));
         for (Vm vm : vms) {
             if (whyNotNow(turn, vm, coldStart, obstacles) instanceof Waiting held) {
                 refused.put(vm.id(), held);
@@ -522,7 +529,18 @@ public final class RestartPlanning {
                 placed.put(vm.id(), to);
             }
         }
-        return new Plan(placed, refused, List.of());
+        Map<VmId, HostId> changed = new TreeMap<>();
+        for (VmId vm : promised.keySet()) {
+            if (!placed.isEmpty()
+                    && keepsPromises
+                    && makesWay.test(vm)
+                    && Objects.requireNonNull(turn.recoveries.get(vm)).preferredHost() instanceof HostId before
+                    && plan.placed().get(vm) instanceof HostId to
+                    && !to.equals(before)) {
+                changed.put(vm, to);
+            }
+        }
+        return new Room(new Plan(placed, refused, List.of()), changed);
     }
 
     private static boolean tied(StepDraft turn, VmId vm, Stream<VmId> others) {
