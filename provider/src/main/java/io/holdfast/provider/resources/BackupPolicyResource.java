@@ -74,6 +74,10 @@ record BackupPolicyResource(Connection manager) implements Resource {
         for (Api.BackupPolicy policy : new Api.ListBackupPoliciesAnswer(manager.get("/backup-policies")).items()) {
             if (policy.name().equals(Values.text(known, "name"))) {
                 ObjectNode state = SCHEMA.state(policy.json(), known);
+                if (Values.absent(known.path("keep_deleted_days"))
+                        && policy.keepDeletedDays().orElse(0) == 0) {
+                    state.putNull("keep_deleted_days");
+                }
                 boolean usual =
                         Values.absent(known.path("window_hours")) && policy.windowHours() == policy.everyHours();
                 return usual ? state.putNull("window_hours") : state;
