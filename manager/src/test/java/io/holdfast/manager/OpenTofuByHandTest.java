@@ -233,7 +233,8 @@ class OpenTofuByHandTest {
                         - vm_disk: {vm: db, name: logs, state: detached}
                         - vm: {name: next, cpu_cores: 1, memory_mib: 64, disks: [{datastore: store, volume: logs}]}
                         - vm_disk: {vm: db, name: data-old}
-                        """).fails()).contains("changed=3 ", "is called journal now", "a migration has left");
+                        """).fails())
+                .contains("changed=3 ", "is called journal now", "storage migration has left");
         assertThat(files()).containsExactly(files.getFirst());
         assertThat(rig.vm("next", "/disks/0/volume")).isEqualTo(files.getLast());
     }
