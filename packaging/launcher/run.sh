@@ -51,13 +51,18 @@ lab_key() {
 # train MODULE: the start-up cache of agent, manager or command line, made once after each build: a lease keeper that died must be back before its watchdog
 # runs out, a standby that has to lead must not first read its classes, and nobody likes to wait for a command.
 train() {
-  local module=$1 script=holdfast-$1 cache
+  local module=$1 script=holdfast-$1 cache code=0
   [ "$module" != cli ] || script=holdfast
   cache=$HOLDFAST_HOME/$module/target/holdfast-$module.aot
   if [ ! "$cache" -nt "$(module_jar "$module")" ] || [ ! "$cache" -nt "$JAVA_HOME/release" ]; then
     rm -f "$cache"
     env "HOLDFAST_${module^^}_LIB=$(class_path "$module")" timeout 120 \
-      sh "$HOLDFAST_HOME/$module/src/main/dist/$script" --train "$cache" >"$TOOLS/log/train-$module.log" 2>&1 </dev/null || true
+      sh "$HOLDFAST_HOME/$module/src/main/dist/$script" --train "$cache" >"$TOOLS/log/train-$module.log" 2>&1 </dev/null || code=$?
+    # A run that timeout has ended (124) leaves a cache of nearly nothing, which would pass for a whole one.
+    if [ "$code" -eq 124 ]; then
+      rm -f "$cache"
+      say "The start-up cache of $script was not ready after 120 s, so it starts slowly this time. The next start makes it again."
+    fi
   fi
 }
 

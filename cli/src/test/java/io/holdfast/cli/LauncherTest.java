@@ -142,6 +142,25 @@ class LauncherTest {
     }
 
     @Test
+    void keepsNoStartUpCacheWhoseTrainingRanOutOfTime() throws Exception {
+        Path cache = Files.createDirectories(folder.resolve("agent/target")).resolve("holdfast-agent.aot");
+        Files.createDirectories(folder.resolve("log"));
+        String train = "HOLDFAST_HOME=$FOLDER TOOLS=$FOLDER JAVA_HOME=$FOLDER VERSION_READ=1;"
+                + " env() { echo classes >\"${*: -1}\"; return $CODE; }; train agent";
+
+        Result late = shell(Map.of("FOLDER", folder.toString(), "CODE", "124"), train);
+
+        assertThat(late.exitCode()).isZero();
+        assertThat(late.err()).contains("start-up cache of holdfast-agent");
+        assertThat(cache).doesNotExist();
+
+        Result inTime = shell(Map.of("FOLDER", folder.toString(), "CODE", "0"), train);
+
+        assertThat(inTime.err()).isEmpty();
+        assertThat(cache).hasContent("classes");
+    }
+
+    @Test
     void everyPackageHasReason() throws Exception {
         String lines = shell(Map.of(), "package_lines $(package_groups)").out();
 
