@@ -119,7 +119,7 @@ class HttpsTest {
                     .contains("200 OK");
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> curl(manager, "https", "127.0.0.1", "/api/v1/alarms", "-kH", root)
-                            .contains("The certificate of HTTPS ends"));
+                            .contains("The certificate of HTTPS expires"));
             String other = Files.readString(directory.resolve("state/pki/web.key"));
             new JsonMapper().writeValue(body.toFile(), Map.of("certificate", chain, "key", other));
             assertThat(curl(manager, "https", "127.0.0.1", "/api/v1/certificate", put))
