@@ -53,13 +53,22 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
             // It repeats the write that has failed, with its old count.
             host.run("virsh resume " + qemu);
             requireRefused(host, qemu);
+            long letIns = letIns();
             host.insert(Network.MANAGEMENT);
             host.run("kill -CONT $(pidof java)");
+            // The datastore's view may be 10 s old, and a host that returns during the next fault prolongs its wait.
+            san.until(() -> letIns() > letIns, "the host is not let in again");
             awaitReady();
             require(host.run("virsh -q list --uuid").isBlank(), "the host is back in, and its old guest lives");
         });
         return new StorageTrials.Result(
                 millis.get(), "until the start is commanded; proof locked-out; the old guest got errors");
+    }
+
+    private long letIns() {
+        return api.items("/events?limit=1000").stream()
+                .filter(event -> event.findValuesAsText("code").contains("host-let-in"))
+                .count();
     }
 
     private void requireRefused(SanHost host, String qemu) {
