@@ -15,10 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param result what the bench writes with {@code --json}
  */
 record Result(String command, String commit, String day, String machine, JsonNode result) {
+    /** With its marks, such a command fills a line of the manual. */
+    private static final int LONGEST_COMMAND = 116;
 
-    /** Says where the figures come from. */
+    /** Says how the figures were measured. */
     String source() {
-        return "- `" + command + "`:\n  " + machine + ", commit " + commit + "\n";
+        String wrapped = command.length() > LONGEST_COMMAND ? command.replace(" --cases ", "\n  --cases ") : command;
+        return "- `" + wrapped + "`" + (machine.equals("busy") ? "\n  (busy)" : "") + "\n";
     }
 
     /**

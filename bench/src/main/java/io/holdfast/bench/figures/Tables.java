@@ -130,7 +130,8 @@ public final class Tables {
                     ? named.getFirst().figure(figure.group(2), figure.group(3), figure.group(4))
                     : named.getFirst().ratioTo(named.getLast(), figure.group(2), figure.group(3));
         });
-        return "\n" + filled + "\n\n" + used.stream().map(Result::source).collect(Collectors.joining()) + "\n";
+        String sources = used.stream().map(Result::source).distinct().collect(Collectors.joining());
+        return "\n" + filled + "\n\n" + sources + "\n";
     }
 
     private static Result named(Map<String, Result> results, String name) {

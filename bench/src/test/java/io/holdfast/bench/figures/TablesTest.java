@@ -28,7 +28,7 @@ class TablesTest {
     void aFreshResultReplacesTheKeptOne() throws Exception {
         Path page = checkout();
         assertThat(new Tables(home).run(List.of())).isZero();
-        assertThat(page).content().contains("| 3 | 1.0 / 2.0 / 3.0 s |", "busy, commit abc");
+        assertThat(page).content().contains("| 3 | 1.0 / 2.0 / 3.0 s |", "- `lab bench one`\n  (busy)\n");
 
         assertThat(take("{\"hang\": {\"millis\": [4000, 1500, 9000, 2000]}}")).isZero();
 
@@ -36,9 +36,12 @@ class TablesTest {
                 .content()
                 .startsWith("before\n")
                 .contains("| 4 | 1.5 / 3.0 / 9.0 s |")
-                .containsPattern("`lab bench one`:\n  quiet, commit [0-9a-f]{8}\n")
+                .contains("- `lab bench one`\n\n")
                 .endsWith("after\n");
         Tables tables = new Tables(home);
+        assertThat(tables.results().values())
+                .singleElement()
+                .matches(result -> result.commit().matches("[0-9a-f]{8}"));
         assertThat(page).hasContent(tables.pages(tables.results()).get(page));
     }
 
