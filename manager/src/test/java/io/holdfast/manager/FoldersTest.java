@@ -135,6 +135,8 @@ class FoldersTest extends InventoryRig {
         refused("not-found", root, "PATCH", shop, "{'allowed': {'networks': ['dnz']}}");
         done(root, "PATCH", shop, "{'allowed': {'networks': ['dmz'], 'datastores': ['shared']}}");
         restart();
+        // A new disk needs a host that has shown its lease to this manager.
+        await().until(() -> root.get("/datastores/shared").body().findValue("lastWriteMillis") != null);
         RestClient operator = as("operator@default:/shop");
 
         assertThat(operator.get(test).body().path("networks").toString()).isEqualTo("[\"dmz\"]");
