@@ -176,6 +176,7 @@ class TaskResumptionTest {
                 assertThat(leader.post("/management/switch-over", "{\"force\": true}")
                                 .status())
                         .isBetween(200, 204);
+                pair.awaitSuccessorOf(leader);
             }
             awaitNewTry(repository, tries);
             repository.slow = false;

@@ -2,6 +2,7 @@ package io.holdfast.manager;
 
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.core.State;
 import io.holdfast.core.leadership.LeadershipRow;
 import io.holdfast.core.leadership.LeadershipTerms;
 import io.holdfast.manager.leadership.BootClock;
@@ -208,6 +209,14 @@ final class TestPair implements AutoCloseable {
         second = start("node-2");
         await().atMost(Duration.ofSeconds(10))
                 .until(() -> !second.manager.clusters().states().isEmpty());
+    }
+
+    /** A take-over needs real time. A wait on the test's clock would skip minutes meanwhile. */
+    void awaitSuccessorOf(Node former) {
+        Node next = former.name.equals(first.name) ? second : first;
+        await().atMost(Duration.ofSeconds(20))
+                .until(() ->
+                        next.leads() && next.manager.clusters().states().stream().allMatch(State::leading));
     }
 
     private Node start(String name) {
