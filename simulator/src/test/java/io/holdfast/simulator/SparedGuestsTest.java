@@ -356,6 +356,14 @@ class SparedGuestsTest {
     }
 
     @Test
+    void hostThatANewLeaderHasNotHeardMayParkThoughTheOlderAgentIsSilentToo() {
+        harmless(
+                211107044,
+                "786225/manager-dies-before-commit@193163+0:1.0," + "manager-stops-before-commit@431901+22114:0.0,"
+                        + "rack-switch-down@445058+79350:0.1");
+    }
+
+    @Test
     void parkedRunOfAVmThatIsLeftOutIsLeftOutToo() {
         harmlessInAPair(
                 9710012935L,

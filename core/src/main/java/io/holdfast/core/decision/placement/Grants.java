@@ -229,14 +229,15 @@ public final class Grants {
         return facts != null && facts.granted();
     }
 
-    /** The host's keeper parks, or may: an older agent elsewhere keeps even such a host from getting grants. */
+    /**
+     * The host's keeper parks, or may. Only its own report can deny that: an older agent elsewhere, which may be silent
+     * by now, keeps even such a host from getting grants.
+     */
     public static boolean parks(StepDraft turn, HostId host) {
         Report report = turn.health(host).report();
         return given(turn, host)
-                || (report == null
-                        ? !noOlderAgent(turn)
-                        : report.leases().stream()
-                                .anyMatch(lease -> lease.legs().two()));
+                || report == null
+                || report.leases().stream().anyMatch(lease -> lease.legs().two());
     }
 
     /** The host may have had a grant within so many milliseconds. */
