@@ -11,9 +11,9 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
-import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.settings.HaMode;
 import java.util.List;
@@ -37,22 +37,15 @@ class GateTest {
     private static World full(int hosts, int vms, Datastore.Location location) {
         World world = World.withDefaults(hosts, 0, location);
         for (int number = 1; number <= vms; number++) {
-            Vm vm = World.machine(number);
-            world.request(new Request.AddVm(new Vm(
-                    vm.id(),
-                    vm.name(),
-                    1,
-                    11L << 29,
-                    vm.disks(),
-                    vm.nics(),
-                    vm.boot(),
-                    vm.requested(),
-                    vm.priority(),
-                    -1,
-                    vm.ha())));
+            add(world, number, 11L << 29);
         }
         world.run(5000);
         return world;
+    }
+
+    private static void add(World world, int number, long memoryBytes) {
+        world.request(new Request.AddVm(
+                World.machine(number).but().memoryBytes(memoryBytes).build()));
     }
 
     private List<VmId> restarted() {
@@ -151,6 +144,29 @@ class GateTest {
                         .filter(each -> each.preferredHost() != null)
                         .count())
                 .isOne();
+    }
+
+    @Test
+    void aShutdownThatNeedsPromisedRoomSendsTheVmOfTheFailoverElsewhere() {
+        world = World.withDefaults(4, 0);
+        List<Long> gibibytes = List.of(6L, 28L, 20L);
+        for (int number = 1; number <= gibibytes.size(); number++) {
+            add(world, number, gibibytes.get(number - 1) << 30);
+            world.run(3000);
+            assertThat(world.on(number)).containsExactly(World.vm(number));
+        }
+        world.at(1).storageCut = true;
+        world.until(
+                120_000,
+                () -> world.state.recoveries().get(VM) instanceof Recovery recovery
+                        && World.host(4).equals(recovery.preferredHost()));
+
+        assertThat(world.request(new Request.ShutDownHost(World.host(2), false)))
+                .isNull();
+        world.run(30_000);
+
+        assertThat(world.runningOn(World.vm(2))).isEqualTo(World.host(4));
+        assertThat(world.runningOn(VM)).isEqualTo(World.host(3));
     }
 
     @Test

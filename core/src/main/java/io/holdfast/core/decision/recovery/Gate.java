@@ -66,10 +66,7 @@ public final class Gate {
         if (!toPlace.isEmpty() && mayPlan(turn, host)) {
             RestartPlanning.Room room = RestartPlanning.elsewhere(turn, toPlace, host, notRestarted);
             Plan plan = room.plan();
-            room.changedPromises().forEach((vm, to) -> {
-                Recovery recovery = requireNonNull(turn.recoveries.get(vm));
-                turn.put(recovery.promised(to, recovery.sinceWallMillis()));
-            });
+            room.storePromises(turn);
             plan.refused().forEach((vm, why) -> keep(turn, vm, RestartPlanning.whyNotStarted(turn, vm, why)));
             plan.placed().forEach((vm, to) -> {
                 Recoveries.affect(turn, vm, host, verdict, evidence);

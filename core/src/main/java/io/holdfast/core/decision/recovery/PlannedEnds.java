@@ -51,12 +51,13 @@ public final class PlannedEnds {
                 : null;
     }
 
-    /** These guests are to start on other hosts, all at once. */
+    /** These guests are to start on other hosts, all at once. If they can, the VMs of failovers make way. */
     public static @Nullable Rejected leave(StepDraft turn, List<Vm> vms, HostId host) {
         if (vms.isEmpty()) {
             return null;
         }
-        Plan plan = RestartPlanning.elsewhere(turn, vms, host, List.of()).plan();
+        RestartPlanning.Room room = RestartPlanning.elsewhere(turn, vms, host, List.of());
+        Plan plan = room.plan();
         for (Vm vm : vms) {
             if (!plan.placed().containsKey(vm.id())) {
                 Waiting why =
@@ -64,6 +65,7 @@ public final class PlannedEnds {
                 return refused(Refusal.REJECT_RESTART, vm, RestartPlanning.whyNotStarted(turn, vm.id(), why));
             }
         }
+        room.storePromises(turn);
         return null;
     }
 

@@ -457,7 +457,15 @@ public final class RestartPlanning {
      * @param plan for the VMs that were asked about
      * @param changedPromises VMs that were promised room on one host, and must take this one for the plan to hold
      */
-    record Room(Plan plan, Map<VmId, HostId> changedPromises) {}
+    record Room(Plan plan, Map<VmId, HostId> changedPromises) {
+        /** Whoever ends a guest for this room calls this in the same step. */
+        void storePromises(StepDraft turn) {
+            changedPromises.forEach((vm, to) -> {
+                Recovery recovery = Objects.requireNonNull(turn.recoveries.get(vm));
+                turn.put(recovery.promised(to, recovery.sinceWallMillis()));
+            });
+        }
+    }
 
     /**
      * Where these VMs of one host could start now, if their runs were ended. Two guests shall not be ended for one
