@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # record.sh sets the variables
 # For record.sh: two sites with three plans. guest1 is switched over to the west. The link is cut, and the encrypted payroll is failed over
-# with the witness's proof, of which the east never hears. ledger stays in the east, and has a replica with an hourly point and a newer one.
+# with the witness's proof, of which the east never hears. ledger stays in the east, and has a replica with an hourly point and a newer, named one.
 
 # at SITE: later commands go there.
 at() {
@@ -35,7 +35,7 @@ replicate() {
   holdfast vm create ledger --cpu 1 --memory 64MiB --disk vms:2MiB --nic east --start
   holdfast vm create payroll --cpu 1 --memory 64MiB --disk vms:2MiB --encrypted --start
   write_disk ledger '-P 17 0 128k'
-  holdfast recovery-plan set ledger --site west --rpo 30s --group ledger --network east=west
+  holdfast recovery-plan set ledger --site west --rpo 30s --group ledger --network east=west --stay-off ledger --ip ledger:10.1.0.5=10.2.0.5
   holdfast recovery-plan set payroll --site west --rpo 30s --group payroll --witness --wait-seconds 10
   run_plan switch-over guest1
   at west
@@ -46,6 +46,8 @@ replicate() {
   written=$(date -u +%FT%T.%3NZ)
   at west
   await_plan ledger ".vms[0].pointAt > \"$written\""
+  holdfast replica keep-point ledger before-patch
+  holdfast replica retention --hours 48 --days 14 --minutes 30 --budget 100GiB
   await_plan payroll '.rpoMet and .failoverProof == "witness"'
 }
 
