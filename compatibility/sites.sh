@@ -81,8 +81,6 @@ keep_site() {
 
 record_sites() {
   local site sender
-  # Each host has a /var of its own, which hides the storage that the lab mounts in the checkout.
-  [[ $release != /var/* ]] || { echo "record: for the part sites, move the checkout out of /var" >&2 && exit 2; }
   start_lab bench sites --stay
   mkdir -p "$kept"/sites/{east,west}
   equip_sites
@@ -96,5 +94,5 @@ record_sites() {
   for site in east west; do keep_messages $site; done
   for site in east west; do keep_site $site; done
   pack sites/witness "$work/witness" state code
-  (cd "/proc/$(agent_of host3)/root$release/.tools/lab/mount/west" && pack sites/replica . ledger-*)
+  (cd "/proc/$(agent_of host3)/root/run/lab/mounts/west" && pack sites/replica . ledger-*)
 }
