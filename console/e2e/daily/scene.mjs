@@ -33,6 +33,10 @@ export const hostIsWell = (manager, name) =>
     ({ state, planes, work }) => state === "ok" && !work && planes.storage.datastores.every(({ held }) => held),
   );
 
+/** A host takes no guest in its first second on a new datastore, and a start that names it is refused. */
+const canStartOn = (manager, vm, name) =>
+  manager.until(`/vms/${vm}/start-targets`, ({ items }) => items.some(({ host, fits }) => fits && host.name === name));
+
 export async function prepare(manager, { boot }) {
   await manager.until("/hosts", ({ items }) => items.every(({ agent }) => agent.state === "connected"));
   await manager.addDatastore(datastore);
@@ -52,6 +56,7 @@ export async function prepare(manager, { boot }) {
         : { disks: [{ datastore, sizeBytes: diskBytes }] }),
     });
     await manager.patch(`/vms/${name}`, { tags });
+    if (host) await canStartOn(manager, name, host);
     if (runs) await manager.post(`/vms/${name}/actions/start`, { host });
   }
   for (const { name, runs } of vms) if (runs) await manager.vmIs(name, "running");
