@@ -132,7 +132,7 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
 
     /**
      * For the seconds before the alarm: a peer lacks this host's renewals, and the host has found its slot older, or
-     * has begun a generation and lacks the peer's.
+     * holds a new generation and lacks the peer's. A host that is cut off lacks them too, but holds none.
      */
     public boolean cameUpOnACopy(HostId host, DatastoreId datastore) {
         if (!(health.get(host) instanceof HostHealth known && known.report() instanceof Report report)
@@ -145,7 +145,8 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
                         && health.get(slot.host()) instanceof HostHealth peer
                         && peer.renews(datastore))
                 .limit(PEERS)
-                .anyMatch(slot -> (own.legs().fellBack() || behind(slot)) && lackedFor(slot.host(), host, own));
+                .anyMatch(slot -> (own.legs().fellBack() || (own.held() && behind(slot)))
+                        && lackedFor(slot.host(), host, own));
     }
 
     /** In a large cluster the peer may not read this host's slot. Then those who do speak for it. */
