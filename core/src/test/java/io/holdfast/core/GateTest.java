@@ -170,6 +170,22 @@ class GateTest {
     }
 
     @Test
+    void aReplacementEndsTheGuestsThatWereKeptButNoneWithoutAProof() {
+        world = full(2, 10, World.ISCSI);
+        Request replace = new Request.ReplaceHost(World.host(1));
+        List<VmId> guests = world.on(1);
+        cut(true, world.at(1));
+        world.run(6000);
+        assertThat(world.request(replace)).isNotNull();
+        world.run(60_000);
+        assertThat(restarted()).isEmpty();
+
+        assertThat(world.request(replace)).isNull();
+
+        assertThat(restarted()).containsExactlyElementsOf(guests);
+    }
+
+    @Test
     void aGuestThatWasKeptLeavesWhenThereIsRoom() {
         world = full(2, 10, World.ISCSI);
         cut(true, world.at(1));

@@ -364,6 +364,19 @@ class SparedGuestsTest {
     }
 
     @Test
+    void hostThatIsCutOffFromAReadOnlyDiskIsNotOnACopy() {
+        harmless(
+                320000833,
+                "857447/operator-moves-cold@68684+0:2.1," + "host-frozen@414011+22661:0.0,"
+                        + "operator-changes-lease@416136+3531:0.1," + "storage-cut@431829+41359:0.1");
+    }
+
+    @Test
+    void hostThatDiesBeforeItsRebootCanBeReplaced() {
+        harmless(320003301, "767316/operator-reboots@84737+22397:1.0,host-replaced@86321+87233:1.0");
+    }
+
+    @Test
     void parkedRunOfAVmThatIsLeftOutIsLeftOutToo() {
         harmlessInAPair(
                 9710012935L,

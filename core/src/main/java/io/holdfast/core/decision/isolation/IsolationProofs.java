@@ -82,6 +82,20 @@ public final class IsolationProofs {
         }
     }
 
+    /** A person has given this silent host's machine up. So each run with a proof ends, though it may be parked. */
+    public static void endProven(StepDraft turn, HostId host) {
+        LeaseView leases = LeaseView.of(turn, host);
+        LeaseView runs = LeaseView.withRuns(turn, host);
+        for (VmId id : List.copyOf(turn.liveOn(host))) {
+            if (turn.live(id) instanceof Placement whole && whole.on(host) instanceof Placement run) {
+                List<Proof> proofs = forRun(turn, run, leases, runs);
+                if (!proofs.isEmpty()) {
+                    endByProof(turn, run, proofs, leases);
+                }
+            }
+        }
+    }
+
     /** These proofs only show that the run does not write: its guest may be parked. A lock-out has cost it already. */
     private static boolean mayBeWoken(StepDraft turn, Placement run, List<Proof> proofs, LeaseView runs) {
         return switch (proofs.getFirst()) {

@@ -55,16 +55,27 @@ public final class HostMaintenance {
                         turn.wall()));
             }
         } else if (host.admin() == AdminState.ENABLED && work != null) {
-            // Frozen VMs need not wait for this host any longer.
-            turn.put(new HostWork(
-                    host.id(),
-                    work.kind(),
-                    work.policy(),
-                    withLeaving(turn, work),
-                    List.of(),
-                    true,
-                    work.sinceWallMillis()));
+            end(turn, work);
         }
+    }
+
+    /** A shutdown or reboot was announced for the former machine, which does not come back. */
+    public static void replaced(StepDraft turn, HostId host) {
+        if (turn.goingDown(host) && turn.hostWork().get(host) instanceof HostWork work) {
+            end(turn, work);
+        }
+    }
+
+    /** Frozen VMs need not wait for this host any longer. */
+    private static void end(StepDraft turn, HostWork work) {
+        turn.put(new HostWork(
+                work.host(),
+                work.kind(),
+                work.policy(),
+                withLeaving(turn, work),
+                List.of(),
+                true,
+                work.sinceWallMillis()));
     }
 
     /**

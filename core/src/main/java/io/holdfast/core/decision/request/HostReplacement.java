@@ -5,7 +5,9 @@ import static io.holdfast.core.Rejected.reject;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.SignsOfLife;
+import io.holdfast.core.decision.movement.HostMaintenance;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.report.HostIdentity;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * When new hardware may take over a host's identity, lease slot and settings: the former machine shows no sign of life,
- * and all its runs have ended. The BMC is not asked, because the new machine may have its address already.
+ * and all its runs have a proof. The BMC is not asked, because the new machine may have its address already.
  */
 final class HostReplacement {
     private HostReplacement() {}
@@ -31,6 +33,10 @@ final class HostReplacement {
         if (alive != null) {
             return alive;
         }
+        // The gate keeps guests that no other host starts, and the new machine may be the room that they lack.
+        if (turn.health(id).suspicion() != null && !turn.haFrozen()) {
+            IsolationProofs.endProven(turn, id);
+        }
         if (!turn.liveOn(id).isEmpty()) {
             return notNow(
                     Refusal.REJECT_REPLACE_RUNS,
@@ -38,6 +44,7 @@ final class HostReplacement {
                     turn.name(turn.liveOn(id).first()));
         }
         HostIdentity.enrolled(turn, id);
+        HostMaintenance.replaced(turn, id);
         return null;
     }
 
