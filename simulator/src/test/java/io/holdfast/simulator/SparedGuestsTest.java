@@ -377,6 +377,11 @@ class SparedGuestsTest {
     }
 
     @Test
+    void roomStaysHeldWhileTheGraceDelaysTheProof() {
+        harmless(360000590, "827314/rack-switch-down@699925+72219:1.1");
+    }
+
+    @Test
     void parkedRunOfAVmThatIsLeftOutIsLeftOutToo() {
         harmlessInAPair(
                 9710012935L,

@@ -6,6 +6,8 @@ import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.DeviceStock;
+import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.Verdict;
@@ -238,6 +240,16 @@ public final class Recoveries {
         return recovery.stage() == Stage.ISOLATING && late && placement != null
                 ? new Waiting(Waiting.Reason.NO_PROOF, List.of(turn.name(placement.servingHost())))
                 : null;
+    }
+
+    /** No proof has come, though the grace of the host's leases has run out too. Its room is held no longer. */
+    static boolean proofOverdue(StepDraft turn, Recovery recovery) {
+        if (recovery.waiting() == null || recovery.waiting().reason() != Waiting.Reason.NO_PROOF) {
+            return false;
+        }
+        HostId host = turn.placement(recovery.vm()).servingHost();
+        long expiry = LeaseInForce.of(turn, host).expiryMillis() + Grants.graceMillis(turn, host);
+        return !Grants.within(turn, host, expiry + PROOF_SLACK_MILLIS);
     }
 
     public static void resend(StepDraft turn, VmId id) {

@@ -487,9 +487,7 @@ public final class RestartPlanning {
             if (!(turn.vms().get(recovery.vm()) instanceof Vm vm) || vms.contains(vm)) {
                 continue;
             }
-            boolean provable = recovery.leaving()
-                    || recovery.waiting() == null
-                    || recovery.waiting().reason() != Waiting.Reason.NO_PROOF;
+            boolean provable = recovery.leaving() || !Recoveries.proofOverdue(turn, recovery);
             boolean waitsForRoom = recovery.stage() == Stage.WAITING && whyNotNow(turn, vm, false, obstacles) == null;
             if (recovery.stage() == Stage.ISOLATED || recovery.stage() == Stage.PLACED || waitsForRoom) {
                 demands.put(vm.id(), startDemand(turn, vm, recovery));
