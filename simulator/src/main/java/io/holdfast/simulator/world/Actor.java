@@ -1,6 +1,7 @@
 package io.holdfast.simulator.world;
 
 import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
 
 /**
  * A process that can be killed, paused for any time (SIGSTOP, garbage collection, suspend of its machine) and started
@@ -91,6 +92,12 @@ public abstract class Actor {
     /** Something from outside reaches it now. Lost when it is down. */
     protected final void receive(Runnable task) {
         runOrDefer(life, task);
+    }
+
+    /** Takes the answer to IO that it begins now. The process that follows it never gets that answer. */
+    protected final Executor answers() {
+        int mine = life;
+        return task -> runOrDefer(mine, task);
     }
 
     private void runOrDefer(int mine, Runnable task) {

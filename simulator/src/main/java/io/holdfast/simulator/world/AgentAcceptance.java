@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -82,11 +83,12 @@ final class AgentAcceptance {
             return;
         }
         SimStorage storage = world.storage(datastores.get(next));
-        Runnable fails = () -> agent.receive(() -> done.accept("the ownership record cannot be written"));
+        Executor answers = agent.answers();
+        Runnable fails = () -> answers.execute(() -> done.accept("the ownership record cannot be written"));
         storage.readOwner(
                 host.index,
                 vm.id(),
-                owner -> agent.receive(() -> {
+                owner -> answers.execute(() -> {
                     if (!world.rules.ownerAccepted(mine.run(), owner.run(), owner.host() == host.index)) {
                         done.accept("the ownership record shows run " + owner.run());
                         return;
@@ -95,7 +97,7 @@ final class AgentAcceptance {
                             host.index,
                             vm.id(),
                             mine,
-                            () -> agent.receive(() -> claim(vm, mine, datastores, next + 1, done)),
+                            () -> answers.execute(() -> claim(vm, mine, datastores, next + 1, done)),
                             fails);
                 }),
                 fails);

@@ -6,6 +6,7 @@ import io.holdfast.core.Event.Outcome;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.DatastoreId;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** How an agent lets a parked run go on, as the contract has it ({@code agent.proto}, WakeVm). */
@@ -41,17 +42,18 @@ final class AgentWakes {
         if (refusal != null) {
             result(manager, wake, Outcome.REFUSED, refusal);
         } else if (datastore < leased.size()) {
+            Executor answers = agent.answers();
             world.storage(leased.get(datastore))
                     .readOwner(
                             host.index,
                             wake.vm(),
-                            owner -> agent.receive(() -> {
+                            owner -> answers.execute(() -> {
                                 if (owner.start() && owner.run() > process.run && !process.dying) {
                                     host.kill(process, EndCause.SELF_FENCED, 20 * MILLI);
                                 }
                                 next(manager, wake, datastore + 1);
                             }),
-                            () -> agent.receive(() ->
+                            () -> answers.execute(() ->
                                     result(manager, wake, Outcome.REFUSED, "the ownership record cannot be read")));
         } else {
             host.wake(process);
