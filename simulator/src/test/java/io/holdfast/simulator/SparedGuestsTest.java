@@ -382,6 +382,23 @@ class SparedGuestsTest {
     }
 
     @Test
+    void observersFollowARestoredLeaderThoughTheyHadGrantsOfAHigherEpoch() {
+        harmless(
+                370002445,
+                "876957/commit-lands-late@117437+0:0.1," + "manager-stops-after-commit@118770+14682:0.1,"
+                        + "storage-slow@119284+53124:2.1," + "database-restored@388078+0:0.1,"
+                        + "power-cut@698957+118000:2.0");
+    }
+
+    @Test
+    void startOfAKilledAgentDoesNotGoOnInTheNextOne() {
+        harmless(
+                370003470,
+                "1153609/power-cut@45072+12819:1.0," + "vm-killed@45296+0:3.0," + "agent-killed@46719+0:2.1,"
+                        + "management-slow@47069+56926:2.1");
+    }
+
+    @Test
     void parkedRunOfAVmThatIsLeftOutIsLeftOutToo() {
         harmlessInAPair(
                 9710012935L,

@@ -42,7 +42,10 @@ public final class Grants {
         long now = keeper.bootNanos().getAsLong();
         long epoch = grant.getGiven().getEpoch();
         long sent = grant.getReportSentNanos();
-        if (epoch < Math.max(highestEpoch, clock.epoch()) || !grant.getBootId().equals(bootId) || sent > now) {
+        if (epoch < highestEpoch
+                || clock.overtakes(epoch, now)
+                || !grant.getBootId().equals(bootId)
+                || sent > now) {
             return;
         }
         clock = clock.granted(epoch, grant.getGiven().getNanos(), now);

@@ -20,9 +20,17 @@ public record LeaderClock(long epoch, long givenNanos, long receivedNanos) {
     /** An older grant tells nothing any more. */
     public static final long FRESH_NANOS = 5_000_000_000L;
 
+    /**
+     * A later leader has just given a grant. This ends with that grant's freshness: the leader of a restored database
+     * can have a lower epoch, and must not be ignored for ever.
+     */
+    public boolean overtakes(long ofEpoch, long nowNanos) {
+        return ofEpoch < epoch && nowNanos - receivedNanos <= FRESH_NANOS;
+    }
+
     /** A grant has arrived. One that a later grant has overtaken changes nothing. */
     public LeaderClock granted(long ofEpoch, long atLeaderNanos, long nowNanos) {
-        boolean later = ofEpoch > epoch || (ofEpoch == epoch && atLeaderNanos > givenNanos);
+        boolean later = ofEpoch == epoch ? atLeaderNanos > givenNanos : !overtakes(ofEpoch, nowNanos);
         return later ? new LeaderClock(ofEpoch, atLeaderNanos, nowNanos) : this;
     }
 

@@ -35,4 +35,10 @@ class LeaderClockTest {
         assertThat(CLOCK.granted(7, -901 * S, 101 * S)).isEqualTo(CLOCK);
         assertThat(CLOCK.granted(8, -950 * S, 101 * S)).isEqualTo(new LeaderClock(8, -950 * S, 101 * S));
     }
+
+    @Test
+    void aLowerEpochCountsOnceTheHigherOneHasFallenSilent() {
+        assertThat(CLOCK.granted(6, 0, 105 * S)).isEqualTo(CLOCK);
+        assertThat(CLOCK.granted(6, 0, 106 * S)).isEqualTo(new LeaderClock(6, 0, 106 * S));
+    }
 }
