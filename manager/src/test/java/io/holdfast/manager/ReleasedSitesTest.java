@@ -81,10 +81,6 @@ class ReleasedSitesTest {
         asker.assertPairedBy(messages.path("hello").asText());
         SiteWord then = asker.word(messages.path("word").asText());
         assertThat(then.toString()).as("fields that have lost their name").doesNotContainPattern("(?m)^ *\\d+[: ]");
-        assertThat(then.getPlansList())
-                .filteredOn(PlanWord::getPrimary)
-                .hasSize(2)
-                .allSatisfy(asker::assertFollows);
 
         SiteWord now = asker.word(peer.get(messages.path("question").asText())
                 .body()
@@ -93,6 +89,16 @@ class ReleasedSitesTest {
 
         assertThat(now.getNonce()).isEqualTo(then.getNonce());
         assertThat(now.getFormat()).isEqualTo(then.getFormat());
+        if (!asker.pin().isEmpty()) {
+            // From 0.4.0 on, this answer only opens a TLS session.
+            assertThat(now.getTlsKey()).isEqualTo(then.getTlsKey()).isEqualTo(asker.pin());
+            assertThat(now.getTlsSession()).isNotEmpty();
+            return;
+        }
+        assertThat(then.getPlansList())
+                .filteredOn(PlanWord::getPrimary)
+                .hasSize(2)
+                .allSatisfy(asker::assertFollows);
         assertThat(homes(now)).hasSize(3).isEqualTo(homes(then));
     }
 

@@ -52,8 +52,9 @@ class ReleasedStateTest {
             |/datastores.*\\.(state|space|lastWriteMillis)
             |/vms.*\\.(state|since|protection|system|use|heartbeat)
             |/device-labels.*\\.(free|total|hostCount)
-            |/peer-sites.*\\.(state|version|heardAt|problem|witness)
+            |/peer-sites.*\\.(state|version|heardAt|problem|witness|ownName|networks|datastores)
             |/recovery-plans.*\\.replication\\.(failoverProof|startsHeld|rpoMet|ageMillis|problems|vms\\[\\d+]\\.(?!name|id).*)
+            |/recovery-plans.*\\.replication\\.warnings
             |.*\\.text
             |/clusters.*\\.renewMillis""", Pattern.COMMENTS);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.agent.replication.blocks.Batch;
 import io.holdfast.agent.replication.blocks.Journal;
 import io.holdfast.agent.replication.blocks.ReplicaDisks;
+import io.holdfast.agent.replication.history.HistoryPoints;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.testing.Releases;
 import io.holdfast.protocol.agent.Receiving;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReleasedReplicaTest {
     private static final String DISK = "disk0";
+    /** Where a journal's history begins. */
+    private static final long HISTORY_AT = 1L << 30;
 
     @TempDir
     private Path folder = Path.of("");
@@ -37,6 +40,13 @@ class ReleasedReplicaTest {
 
     static List<Path> replicas() throws IOException {
         return Releases.archives("replica.tar.gz");
+    }
+
+    /** Release 0.3.0 keeps its points as snapshots, and later ones in a history. */
+    static List<Path> replicasWithSnapshots() throws IOException {
+        return replicas().stream()
+                .filter(archive -> archive.toString().contains("/0.3.0-"))
+                .toList();
     }
 
     @ParameterizedTest
@@ -51,6 +61,19 @@ class ReleasedReplicaTest {
 
     @ParameterizedTest
     @MethodSource("replicas")
+    void itSettlesOnItsOldestPoint(Path archive) throws Exception {
+        JournalRecord record = open(archive);
+        String oldest = record.hasHistory()
+                ? "before-"
+                        + new HistoryPoints(record.getHistory()).all().firstEntry().getValue()
+                : record.getKept(0).getPoint().getId();
+
+        assertThat(settle(oldest)).startsWith("settled: ");
+        assertBlocks(17, 17);
+    }
+
+    @ParameterizedTest
+    @MethodSource("replicasWithSnapshots")
     void itSettlesOnItsHourlyPoint(Path archive) throws Exception {
         ReplicaPoint hourly = open(archive).getKept(0).getPoint();
 
@@ -59,7 +82,7 @@ class ReleasedReplicaTest {
     }
 
     @ParameterizedTest
-    @MethodSource("replicas")
+    @MethodSource("replicasWithSnapshots")
     void theBlocksInItsJournalLeadFromOneToTheOther(Path archive) throws Exception {
         String hourly = open(archive).getKept(0).getPoint().getTag();
         disks.revert(List.of(DISK), hourly);
@@ -85,7 +108,7 @@ class ReleasedReplicaTest {
     }
 
     @ParameterizedTest
-    @MethodSource("replicas")
+    @MethodSource("replicasWithSnapshots")
     void itsHourlyPointStaysAsADailyOne(Path archive) throws Exception {
         JournalRecord record = open(archive);
         long nextWeek = record.getCutWallMillis() + Duration.ofDays(7).toMillis();
@@ -103,24 +126,30 @@ class ReleasedReplicaTest {
 
     private JournalRecord open(Path archive) throws Exception {
         Releases.unpack(archive, folder);
-        load(ReplicaDisks.JOURNAL);
+        load(ReplicaDisks.JOURNAL, 0);
         Journal journal = new Journal(disks);
         assertThat(journal.load()).isTrue();
-        String tag = journal.record().getKept(0).getPoint().getTag();
-        load(DISK, "-l", "snapshot.name=" + tag);
-        disks.takeSnapshot(DISK, tag);
-        load(DISK);
+        if (journal.record().hasHistory()) {
+            disks.journalBytes = 33L << 30;
+            load(ReplicaDisks.JOURNAL, HISTORY_AT);
+        } else {
+            String tag = journal.record().getKept(0).getPoint().getTag();
+            load(DISK, 0, "-l", "snapshot.name=" + tag);
+            disks.takeSnapshot(DISK, tag);
+        }
+        load(DISK, 0);
         disks.names.clear();
         disks.names.putAll(journal.record().getVolumesMap());
         return journal.record();
     }
 
-    /** The first 2 MiB of its volume, as QEMU reads them. */
-    private void load(String disk, String... options) throws IOException {
-        String script = "qemu-img convert -O raw " + String.join(" ", options) + " ledger-" + disk
-                + "-* raw && truncate -s 2M raw";
+    /** 2 MiB of its volume, as QEMU reads them. */
+    private void load(String disk, long offset, String... options) throws IOException {
+        String script = "qemu-img convert -O raw " + String.join(" ", options) + " ledger-" + disk + "-* whole"
+                + " && dd if=whole of=raw bs=2M count=1 iflag=skip_bytes skip=" + offset
+                + " && rm whole && truncate -s 2M raw";
         var _ = Program.of("sh", "-c", script).in(folder).run();
-        disks.device(disk).write(ByteBuffer.wrap(Files.readAllBytes(folder.resolve("raw"))), 0);
+        disks.device(disk).write(ByteBuffer.wrap(Files.readAllBytes(folder.resolve("raw"))), offset);
         Files.delete(folder.resolve("raw"));
     }
 
@@ -145,7 +174,7 @@ class ReleasedReplicaTest {
     }
 
     @ParameterizedTest
-    @MethodSource("replicas")
+    @MethodSource("replicasWithSnapshots")
     void aHistoryBeginsWithoutANewFirstCopy(Path archive) throws Exception {
         JournalRecord record = open(archive);
         disks.journalBytes = 2L << 30;
