@@ -215,8 +215,8 @@ final class TestPair implements AutoCloseable {
     void awaitSuccessorOf(Node former) {
         Node next = former.name.equals(first.name) ? second : first;
         await().atMost(Duration.ofSeconds(20))
-                .until(() ->
-                        next.leads() && next.manager.clusters().states().stream().allMatch(State::leading));
+                .until(() -> next.leads()
+                        && next.manager.clusters().states().stream().allMatch(State::leading));
     }
 
     private Node start(String name) {

@@ -65,7 +65,10 @@ class ReleasedReplicaTest {
         JournalRecord record = open(archive);
         String oldest = record.hasHistory()
                 ? "before-"
-                        + new HistoryPoints(record.getHistory()).all().firstEntry().getValue()
+                        + new HistoryPoints(record.getHistory())
+                                .all()
+                                .firstEntry()
+                                .getValue()
                 : record.getKept(0).getPoint().getId();
 
         assertThat(settle(oldest)).startsWith("settled: ");

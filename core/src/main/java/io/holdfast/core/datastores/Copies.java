@@ -145,8 +145,8 @@ public record Copies(StoredState stored, Map<HostId, HostHealth> health) {
                         && health.get(slot.host()) instanceof HostHealth peer
                         && peer.renews(datastore))
                 .limit(PEERS)
-                .anyMatch(slot -> (own.legs().fellBack() || (own.held() && behind(slot)))
-                        && lackedFor(slot.host(), host, own));
+                .anyMatch(slot ->
+                        (own.legs().fellBack() || (own.held() && behind(slot))) && lackedFor(slot.host(), host, own));
     }
 
     /** In a large cluster the peer may not read this host's slot. Then those who do speak for it. */
