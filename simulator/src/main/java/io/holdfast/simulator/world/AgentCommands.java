@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,12 +251,13 @@ final class AgentCommands {
         SimStorage storage = world.storage(write.datastore());
         SimStorage.Mail mail =
                 new SimStorage.Mail(write.epoch(), write.operation().toLong(), write.mail());
+        Executor answers = agent.answers();
         storage.writeMailbox(
                 host.index,
                 world.host(write.target()).index,
                 mail,
-                () -> agent.receive(() -> result(manager, write, Outcome.DONE, "", false)),
-                () -> agent.receive(() -> result(manager, write, Outcome.FAILED, "it cannot be written", false)));
+                () -> answers.execute(() -> result(manager, write, Outcome.DONE, "", false)),
+                () -> answers.execute(() -> result(manager, write, Outcome.FAILED, "it cannot be written", false)));
     }
 
     /** What stands in this host's mailbox, at each look. */
