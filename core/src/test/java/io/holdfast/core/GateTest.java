@@ -16,6 +16,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.settings.HaMode;
+import io.holdfast.core.text.Refusal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +184,33 @@ class GateTest {
         assertThat(world.request(replace)).isNull();
 
         assertThat(restarted()).containsExactlyElementsOf(guests);
+    }
+
+    @Test
+    void aReplacementWithinThePatienceIsRefusedAndHarmsNoGuest() {
+        world = full(2, 10, World.ISCSI);
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(120_000)));
+        cut(true, world.at(1));
+        world.run(60_000);
+
+        assertThat(world.request(new Request.ReplaceHost(World.host(1))))
+                .isNotNull()
+                .returns(Refusal.REJECT_REPLACE_RUNS, Rejected::message);
+
+        cut(false, world.at(1));
+        unharmed(world);
+    }
+
+    @Test
+    void aReplacementEndsNoGuestWhileHaIsFrozen() {
+        world.request(new Request.SetHaMode(HaMode.FREEZE));
+        cut(true, world.at(1));
+        world.run(120_000);
+
+        assertThat(world.request(new Request.ReplaceHost(World.host(1)))).isNotNull();
+
+        assertThat(restarted()).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.holdfast.core.decision.isolation;
 
+import static java.util.Objects.requireNonNull;
+
 import io.holdfast.core.About;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
@@ -82,17 +84,21 @@ public final class IsolationProofs {
         }
     }
 
-    /** A person has given this silent host's machine up. So each run with a proof ends, though it may be parked. */
-    public static void endProven(StepDraft turn, HostId host) {
+    /** A person replaces this suspect host. Each run with a proof ends if the {@link Gate} lets it, without force. */
+    public static void endForReplacement(StepDraft turn, HostId host) {
         LeaseView leases = LeaseView.of(turn, host);
         LeaseView runs = LeaseView.withRuns(turn, host);
-        for (VmId id : List.copyOf(turn.liveOn(host))) {
-            if (turn.live(id) instanceof Placement whole && whole.on(host) instanceof Placement run) {
-                List<Proof> proofs = forRun(turn, run, leases, runs);
-                if (!proofs.isEmpty()) {
-                    endByProof(turn, run, proofs, leases);
-                }
+        Map<VmId, List<Proof>> held = new HashMap<>();
+        List<Vm> guests = new ArrayList<>();
+        for (VmId id : turn.liveOn(host)) {
+            List<Proof> proofs = forRun(turn, turn.liveHere(id, host), leases, runs);
+            if (!proofs.isEmpty() && turn.vms().get(id) instanceof Vm vm) {
+                held.put(id, proofs);
+                guests.add(vm);
             }
+        }
+        for (VmId id : Gate.passForReplacement(turn, host, guests, new Patience(turn, host, leases)::over)) {
+            endByProof(turn, turn.liveHere(id, host), requireNonNull(held.get(id)), leases);
         }
     }
 

@@ -44,17 +44,33 @@ public final class Gate {
      */
     public static List<VmId> pass(
             StepDraft turn, HostId host, List<Vm> vms, Predicate<Vm> waited, Verdict verdict, List<Evidence> evidence) {
+        return pass(turn, host, vms, waited, vm -> asked(turn, vm, host), verdict, evidence);
+    }
+
+    /** A person who replaces a host asks for the end of all its guests. Their patience still counts. */
+    public static List<VmId> passForReplacement(StepDraft turn, HostId host, List<Vm> vms, Predicate<Vm> waited) {
+        return pass(turn, host, vms, waited, _ -> true, Verdict.DEAD, List.of());
+    }
+
+    private static List<VmId> pass(
+            StepDraft turn,
+            HostId host,
+            List<Vm> vms,
+            Predicate<Vm> waited,
+            Predicate<Vm> asked,
+            Verdict verdict,
+            List<Evidence> evidence) {
         List<VmId> passed = new ArrayList<>();
         List<Vm> toPlace = new ArrayList<>();
         List<VmId> notRestarted = new ArrayList<>();
         for (Vm vm : vms) {
             if (GuestFences.doomed(turn, vm.id())) {
                 passed.add(vm.id());
-            } else if (turn.haPaused() && (turn.haFrozen() || !asked(turn, vm, host))) {
+            } else if (turn.haPaused() && (turn.haFrozen() || !asked.test(vm))) {
                 keep(turn, vm.id(), StepDraft.HA_PAUSED);
             } else if (!waited.test(vm) && !ParkedRuns.lockedOut(turn, turn.liveHere(vm.id(), host))) {
                 keep(turn, vm.id(), new Waiting(Waiting.Reason.PATIENCE, List.of(turn.name(host))));
-            } else if (asked(turn, vm, host)) {
+            } else if (asked.test(vm)) {
                 passed.add(vm.id());
             } else if (vm.requested() != RequestedState.STARTED || vm.priority() == RestartPriority.NEVER) {
                 notRestarted.add(vm.id());

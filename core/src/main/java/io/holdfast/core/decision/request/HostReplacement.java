@@ -34,8 +34,8 @@ final class HostReplacement {
             return alive;
         }
         // The gate keeps guests that no other host starts, and the new machine may be the room that they lack.
-        if (turn.health(id).suspicion() != null && !turn.haFrozen()) {
-            IsolationProofs.endProven(turn, id);
+        if (turn.health(id).suspicion() != null) {
+            IsolationProofs.endForReplacement(turn, id);
         }
         if (!turn.liveOn(id).isEmpty()) {
             return notNow(
