@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.holdfast.lab.installation.FormerRelease;
 import io.holdfast.lab.installation.Installation;
 import io.holdfast.lab.installation.InstallationCommand;
 import io.holdfast.lab.system.Parallel;
@@ -32,8 +33,6 @@ final class InstallationTest {
                             "docs/guides/take-away.md"),
             "bookworm", List.of("docs/guides/restore-manager.md", "docs/guides/upgrade.md"));
 
-    private static final String LAST_RELEASE = "b79ea8f0";
-
     /** From bare servers on; Proxmox VE takes twice as many. */
     private static final int MOST_COMMANDS = 6;
 
@@ -55,7 +54,7 @@ final class InstallationTest {
         Programs programs = Programs.here();
         InstallationCommand.makePackages(programs);
 
-        install(programs.home(), "trixie", Stream.of("--from", LAST_RELEASE));
+        install(programs.home(), "trixie", Stream.of("--from", FormerRelease.last(programs.home())));
 
         JsonNode result = new ObjectMapper().readTree(Files.readString(folder.resolve("trixie.json")));
         assertThat(result.path("upgraded").asBoolean()).isTrue();

@@ -3,9 +3,13 @@ package io.holdfast.lab.installation;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.Programs;
 import io.holdfast.lab.system.Shell;
+import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The packages and the manual of a former commit, for the stories that upgrade from it. */
 public final class FormerRelease {
@@ -13,6 +17,27 @@ public final class FormerRelease {
     public static final String FOLDER = "target/upgrade";
 
     private FormerRelease() {}
+
+    /** The commit of the newest recorded release with a lower version than this checkout's. */
+    public static String last(Path home) {
+        Version own =
+                release(Shell.run("bash", home.resolve("packaging/version.sh").toString()));
+        Path records = home.resolve("compatibility/releases");
+        try (Stream<Path> folders = Files.list(records)) {
+            return folders.map(folder -> folder.getFileName().toString())
+                    .filter(name -> release(name).compareTo(own) < 0)
+                    .max(Comparator.comparing(FormerRelease::release))
+                    .map(name -> name.substring(name.indexOf('-') + 1))
+                    .orElseThrow(() -> new LabException(records + " has no release before " + own));
+        } catch (IOException unreadable) {
+            throw new LabException(records + " cannot be read", unreadable);
+        }
+    }
+
+    /** Of {@code VERSION-COMMIT} or {@code VERSION+BUILD}. */
+    private static Version release(String name) {
+        return Version.parse(name.split("[-+]", 2)[0]);
+    }
 
     /**
      * Builds a commit by its own launcher, once, and fills {@link #FOLDER}. This build's packages are in {@code next}.

@@ -9,6 +9,7 @@ import io.holdfast.lab.installation.FormerRelease;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.LabPaths;
 import io.holdfast.lab.system.Programs;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,6 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "The last release with Ceph, an encrypted VM and a second site is upgraded to this build.")
 public final class ReleaseUpgradeStory extends SetupStory {
-    private static final String RELEASE = "b79ea8f0";
-
     /** What that release recommends, and needs for an encrypted upload. */
     private static final String RECOMMENDED = "recommended";
 
@@ -52,7 +51,8 @@ public final class ReleaseUpgradeStory extends SetupStory {
     @Override
     void fetch() {
         fetchPackages(RECOMMENDED, "libnbd0");
-        FormerRelease.prepare(Programs.here(), RELEASE, Programs.here().home().resolve("target/packages"));
+        Path home = Programs.here().home();
+        FormerRelease.prepare(Programs.here(), FormerRelease.last(home), home.resolve("target/packages"));
     }
 
     @Override
