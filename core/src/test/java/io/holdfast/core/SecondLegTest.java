@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Refusal;
@@ -263,6 +264,19 @@ class SecondLegTest {
     void theGraceEndsOnAHostThatHasBegunToParkItsGuests() {
         assertThat(failoverAfterParkingFor(10_000)).isBetween(38_000L, 41_000L);
         assertThat(failoverAfterParkingFor(80_000)).isLessThan(12_000L);
+    }
+
+    @Test
+    void aGuestIsKeptOnAHostThatParksThoughItsGraceStillCounts() {
+        World nfs = onNfs();
+        VmId there = nfs.on(1).getFirst();
+        nfs.request(new Request.ChangeVm(nfs.state.vms().get(there).withPriority(RestartPriority.NEVER)));
+        nfs.at(1).unboundedWrites = false;
+        nfs.run(10_000);
+
+        PatienceTest.pause(nfs, 90_000, nfs.at(1));
+
+        PatienceTest.unharmed(nfs);
     }
 
     private static long failoverAfterParkingFor(int millis) {

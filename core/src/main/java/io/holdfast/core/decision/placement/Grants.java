@@ -107,7 +107,17 @@ public final class Grants {
     public static boolean neverParked(StepDraft turn, HostId host, Vm vm) {
         return vm.sharesDisks()
                 || vm.hasPassthrough()
-                || vm.writableDatastores().stream().anyMatch(each -> onNetworkFileSystem(turn, host, each));
+                || vm.writableDatastores().stream()
+                        .anyMatch(each -> onNetworkFileSystem(turn, host, each) && !parksThere(turn, host, each));
+    }
+
+    /** By its latest report. A stored grace outlasts the time in which the host could not park, so it can't tell. */
+    private static boolean parksThere(StepDraft turn, HostId host, DatastoreId id) {
+        HostHealth health = turn.health(host);
+        return health.report() instanceof Report report
+                && health.lease(id) instanceof LeaseStatus lease
+                && lease.legs().two()
+                && report.leases().stream().noneMatch(each -> each.legs().unboundedWrites());
     }
 
     /** Their leases, but for those on a network file system, which always have the grace. */
