@@ -372,6 +372,14 @@ class SparedGuestsTest {
     }
 
     @Test
+    void outagesOfAFormerBootShortenNoPatience() {
+        harmless(
+                500001369,
+                "1055155/manager-power-off@78972+42319:1.0,rack-switch-down@389423+87491:0.1,"
+                        + "rack-power-cut@598421+44206:1.0,both-networks-cut@877155+118000:0.0");
+    }
+
+    @Test
     void hostThatDiesBeforeItsRebootCanBeReplaced() {
         harmless(320003301, "767316/operator-reboots@84737+22397:1.0,host-replaced@86321+87233:1.0");
     }

@@ -54,6 +54,15 @@ public final class FlappingStorage {
         }
     }
 
+    /** A host that was off has not flapped, and none of its next guests has waited for it. */
+    public static void rebooted(StepDraft turn, HostId host) {
+        for (DatastoreId datastore : turn.datastores().keySet()) {
+            if (!of(turn, host, datastore).spans().isEmpty()) {
+                turn.leases = turn.leases.withStalls(HostCapacity.key(host, datastore), Stalls.NONE);
+            }
+        }
+    }
+
     /** On this host, the VM would have waited for a disk most of the last minutes. */
     static boolean holdsUp(StepDraft turn, HostId host, Vm vm) {
         return vm.writableDatastores().stream()

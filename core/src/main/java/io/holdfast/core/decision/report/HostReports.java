@@ -107,6 +107,7 @@ public final class HostReports {
                 Suspicions.explain(turn, host, Verdict.REBOOTED);
             }
             turn.rebootedForWork(host);
+            FlappingStorage.rebooted(turn, host);
             turn.cameBack = turn.cameBack.plus(host, turn.nanos());
         }
         if (before == null || !before.bootId().equals(hello.bootId())) {
