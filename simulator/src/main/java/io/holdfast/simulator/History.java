@@ -62,6 +62,9 @@ public final class History {
     private final Settings settings;
     private final StoredState inventory;
 
+    /** Hosts that begin to park on NFS shortly before the first fault. */
+    private final List<SimHost> lateParkers = new ArrayList<>();
+
     /** What came of a history. */
     public record Outcome(
             long seed,
@@ -152,7 +155,14 @@ public final class History {
         }
         // Debian 13 on no host, on some as during its upgrade, or on all.
         int parking = List.of(0, 0, 50, 100).get(dice.below(4));
-        world.hosts().stream().filter(host -> dice.percent(parking)).forEach(SimHost::parksOnNfs);
+        List<SimHost> parkers =
+                world.hosts().stream().filter(host -> dice.percent(parking)).toList();
+        // A real host begins to park only after it has reported that it can't, so a grace is still stored for it.
+        if (dice.percent(25)) {
+            lateParkers.addAll(parkers);
+        } else {
+            parkers.forEach(SimHost::parksOnNfs);
+        }
     }
 
     /** A fault begins, or one that lasts is mended. */
@@ -175,7 +185,12 @@ public final class History {
         world.hosts().forEach(host -> host.powerOn(world.dice().between(0, SECOND)));
         world.managers().forEach(manager -> manager.powerOn(world.dice().between(0, SECOND)));
         List<Fault> lasting = new ArrayList<>();
-        for (Turn turn : turns()) {
+        List<Turn> turns = turns();
+        if (!lateParkers.isEmpty() && !turns.isEmpty()) {
+            goOn(world, lasting, turns.getFirst().atMillis() * MILLI - 5 * SECOND);
+            lateParkers.forEach(SimHost::parksOnNfs);
+        }
+        for (Turn turn : turns) {
             goOn(world, lasting, turn.atMillis() * MILLI);
             Fault fault = turn.fault();
             if (!turn.begins()) {
