@@ -235,6 +235,22 @@ public interface StorageDriver {
     /** Gives a guest's disk to QEMU's user, where libvirt must not. */
     default void handToQemu(Disk disk, Collection<Datastore> all) {}
 
+    /** Whether a file here refuses its former writers once it has a new {@link WriterGroup}. It may have to try. */
+    default boolean locksOutByGroup() throws IOException {
+        return false;
+    }
+
+    /** The group that a start has given to this volume; empty: none has. */
+    default Optional<WriterGroup> writerGroup(String volume) throws IOException {
+        return Optional.empty();
+    }
+
+    /** The words before a tool that writes this volume for a run, so that the next start can lock it out too. */
+    default List<String> toolLauncher(String volume) throws IOException {
+        Optional<WriterGroup> group = writerGroup(volume);
+        return group.isEmpty() ? List.of() : group.get().launcher(QemuUser.ofThisHost());
+    }
+
     /** Opens a volume that was opened before, and may have been closed since. */
     default void reopen(String volume) throws IOException {}
 

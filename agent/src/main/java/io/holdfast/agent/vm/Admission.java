@@ -80,7 +80,12 @@ public final class Admission {
         }
         requireArchitecture(start, Architecture.host());
         List<GivenDevice> given = start.getDevicesCount() == 0 ? List.of() : takeDevices(start, phase);
-        String xml = DomainXml.of(start, environment, false, given);
+        List<Disk> volumes = start.getDisksList().stream()
+                .filter(disk -> !DrillDisks.is(disk))
+                .toList();
+        FileOwners owners =
+                new FileOwners(start, volumes, phase == RunJournal.Phase.STARTING, environment.datastores());
+        String xml = DomainXml.of(start, environment, false, given, owners.label());
         try {
             StorageLogin.tell(
                     parts.hypervisor(),
@@ -107,10 +112,8 @@ public final class Admission {
         if (!parts.journal().starting(entry)) {
             checkNotEnded(localRun);
         }
-        List<Disk> volumes = start.getDisksList().stream()
-                .filter(disk -> !DrillDisks.is(disk))
-                .toList();
-        parts.drivers().open(volumes, environment.datastores());
+        parts.drivers().reach(volumes, environment.datastores());
+        owners.handOver();
         if (phase == RunJournal.Phase.STARTING) {
             parts.drivers().takeOver(start.getVmId(), volumes, environment.datastores());
             // Saved memory knows the disks at their former size.
@@ -124,7 +127,7 @@ public final class Admission {
         }
         if (start.getHardware().getTuning().getHugePages()
                 && parts.hugePages().take(start.getVmId(), start.getMemoryBytes(), () -> awaited(localRun))) {
-            xml = DomainXml.of(start, environment, true, given);
+            xml = DomainXml.of(start, environment, true, given, owners.label());
         }
         checkStillAllowed(epoch, start.getGenerationsList(), localRun.datastores());
         checkSiteLease(start);

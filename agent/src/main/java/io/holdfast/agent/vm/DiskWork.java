@@ -201,6 +201,10 @@ public final class DiskWork {
     private String tool(LocalRun localRun, Disk disk, List<String> arguments) throws IOException, InterruptedException {
         Program tool = Program.endingWithAgent(
                 "KILL", Stream.concat(Stream.of("qemu-img"), arguments.stream()).toList());
+        tool.insert(
+                0,
+                Drivers.of(disk.getDatastoreId(), parts.environment().get().datastores())
+                        .toolLauncher(disk.getVolume()));
         return DiskTools.answer(StorageLogin.tool(
                         tool, datastore(disk, parts.environment().get().datastores()))
                 .untranslated()

@@ -84,11 +84,14 @@ public final class DomainXml {
 
     /** Throws IllegalArgumentException naming what the start asks for that this host doesn't have. */
     public static String of(StartVm start, Environment environment) {
-        return of(start, environment, false, List.of());
+        return of(start, environment, false, List.of(), Xml.NOTHING);
     }
 
-    /** @param hugePages the host has taken them for this run */
-    static String of(StartVm start, Environment environment, boolean hugePages, List<GivenDevice> given) {
+    /**
+     * @param hugePages the host has taken them for this run
+     * @param label see {@link FileOwners#label}
+     */
+    static String of(StartVm start, Environment environment, boolean hugePages, List<GivenDevice> given, Xml label) {
         Placement placement = new Placement(
                 environment.hostId(), start.getVmId(), start.getRun(), List.copyOf(Admission.leasedDatastores(start)));
         String name = DomainNames.domain(start.getVmName(), uuid(start.getVmId()));
@@ -127,7 +130,7 @@ public final class DomainXml {
                 .add(element("on_reboot").text("restart"))
                 .add(element("on_crash").text("destroy"))
                 .add(devices(start, name, layout, io, environment))
-                .add(window.xml(), overrides(start, layout))
+                .add(label, window.xml(), overrides(start, layout))
                 .toString();
     }
 

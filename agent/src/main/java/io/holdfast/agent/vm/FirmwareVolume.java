@@ -5,6 +5,9 @@ import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.state.TpmStore;
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.StorageDriver;
+import io.holdfast.agent.storage.WriterGroup;
+import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.MemoryFolders;
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.Datastore;
@@ -25,8 +28,9 @@ import java.util.Optional;
  *
  * @param image as qemu-img names it
  * @param datastore whose login opens it
+ * @param name on that datastore; empty: it is only read
  */
-public record FirmwareVolume(Image image, Datastore datastore) {
+public record FirmwareVolume(Image image, Datastore datastore, String name) {
     /** Its id among a VM's disks. */
     public static final String DISK_ID = "firmware";
 
@@ -40,6 +44,11 @@ public record FirmwareVolume(Image image, Datastore datastore) {
     /** Works on a private file that is removed afterwards. */
     public interface FileWork<T> {
         T on(Path file) throws IOException, InterruptedException;
+    }
+
+    /** One that is only read. */
+    public FirmwareVolume(Image image, Datastore datastore) {
+        this(image, datastore, "");
     }
 
     /** Whether this disk is one. */
@@ -60,15 +69,14 @@ public record FirmwareVolume(Image image, Datastore datastore) {
     static FirmwareVolume of(Disk disk, Map<String, Datastore> datastores) {
         return new FirmwareVolume(
                 DiskWork.image(disk, datastores),
-                datastores.getOrDefault(disk.getDatastoreId(), Datastore.getDefaultInstance()));
+                datastores.getOrDefault(disk.getDatastoreId(), Datastore.getDefaultInstance()),
+                disk.getVolume());
     }
 
     /** Takes no lock, so that it never keeps a run from saving. */
     public FirmwareImage.Saved read() throws IOException {
         return withFile(raw -> {
-            run(
-                    List.of("convert", "-U", "-T", "none", "-O", "raw", slice(0, FirmwareImage.BYTES), raw.toString()),
-                    _ -> {});
+            look(List.of("convert", "-U", "-T", "none", "-O", "raw", slice(0, FirmwareImage.BYTES), raw.toString()));
             return FirmwareImage.newest(raw);
         });
     }
@@ -79,7 +87,7 @@ public record FirmwareVolume(Image image, Datastore datastore) {
         withFile(raw -> {
             String source = Files.write(raw, slot).toString();
             String target = slice(position.offset(), slot.length);
-            return run(
+            return change(
                     List.of("convert", "-n", "-S", "0", "-t", "directsync", "-f", "raw", "-O", "raw", source, target),
                     guard);
         });
@@ -87,13 +95,13 @@ public record FirmwareVolume(Image image, Datastore datastore) {
 
     /** Deletes the snapshot of this name, if there is one. */
     void deleteSnapshot(String tag, Guard guard) throws IOException {
-        if (run(List.of("snapshot", "-U", "-l", image.argument()), _ -> {}).contains(" " + tag + " ")) {
-            run(List.of("snapshot", "-d", tag, image.argument()), guard);
+        if (look(List.of("snapshot", "-U", "-l", image.argument())).contains(" " + tag + " ")) {
+            change(List.of("snapshot", "-d", tag, image.argument()), guard);
         }
     }
 
     void takeSnapshot(String tag, Guard guard) throws IOException {
-        run(List.of("snapshot", "-c", tag, image.argument()), guard);
+        change(List.of("snapshot", "-c", tag, image.argument()), guard);
     }
 
     private String slice(long offset, long size) {
@@ -119,11 +127,25 @@ public record FirmwareVolume(Image image, Datastore datastore) {
         }
     }
 
+    private String look(List<String> arguments) throws IOException {
+        return run(List.of(), arguments, _ -> {});
+    }
+
+    /** Root would pass a lock-out. A volume has no group yet after a move, or if its run is older than this agent. */
+    private String change(List<String> arguments, Guard guard) throws IOException {
+        StorageDriver driver = Drivers.of(datastore);
+        if (driver.locksOutByGroup() && driver.writerGroup(name).isEmpty()) {
+            WriterGroup.draw().take(Path.of(driver.sourceFolder(), name));
+        }
+        return run(driver.toolLauncher(name), arguments, guard);
+    }
+
     /** The process waits for a line before it becomes qemu-img, and dies with the agent. */
-    private String run(List<String> arguments, Guard guard) throws IOException {
+    private String run(List<String> launcher, List<String> arguments, Guard guard) throws IOException {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "read go && exec \"$@\"", "sh", "qemu-img"));
         command.addAll(arguments);
-        Program gated = StorageLogin.tool(Program.endingWithAgent("KILL", command), datastore);
+        Program gated =
+                StorageLogin.tool(Program.endingWithAgent("KILL", command).insert(0, launcher), datastore);
         try {
             return DiskTools.answer(gated.untranslated().capture(tool -> {
                 try (OutputStream go = tool.getOutputStream()) {

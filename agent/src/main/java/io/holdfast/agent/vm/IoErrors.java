@@ -1,7 +1,9 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.storage.WriterGroup;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
+import java.io.IOException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
@@ -104,6 +106,7 @@ public final class IoErrors implements Runnable {
                 if (localRun.transfer() == Transfer.NONE
                         && localRun.datastores().stream().allMatch(leaseHeld)) {
                     paused.put(key, nowNanos);
+                    restoreGroup(localRun);
                     hypervisor.resume(localRun.uuid());
                 }
             }
@@ -118,6 +121,14 @@ public final class IoErrors implements Runnable {
             }
             case WISHED -> over(key, Phase.PAUSED, "paused");
             case MIGRATION, OTHER -> {}
+        }
+    }
+
+    private static void restoreGroup(LocalRun localRun) {
+        try {
+            WriterGroup.restore(localRun.pid());
+        } catch (IOException e) {
+            LOG.debug("the files of VM {} can't be looked at", localRun.vmId(), e);
         }
     }
 

@@ -91,7 +91,7 @@ class LayoutTest {
         start.getHardwareBuilder().setUefi(true).setCpuModel("qemu64");
         Device card = device(false, "00ee:02:00.0").device();
         GivenDevice large = new GivenDevice(new Device(card.facts(), card.parts(), List.of(), "", 128L << 30), "", 0);
-        assertThat(definition(host, DomainXml.of(start.build(), ENVIRONMENT, false, List.of(large))))
+        assertThat(definition(host, DomainXml.of(start.build(), ENVIRONMENT, false, List.of(large), Xml.NOTHING)))
                 .contains("<maxphysaddr mode='emulate' bits='41'/>", "X-PciMmio64Mb,string=1048576");
     }
 
@@ -102,7 +102,7 @@ class LayoutTest {
                 device(true, "00ee:01:10.2"),
                 device(false, "usb-99-1.2"),
                 device(false, "00ee:02:00.0", "00ee:02:00.1"));
-        String xml = definition(host, DomainXml.of(start.build(), ENVIRONMENT, false, given));
+        String xml = definition(host, DomainXml.of(start.build(), ENVIRONMENT, false, given, Xml.NOTHING));
         assertThat(xml)
                 .contains(
                         placeOfCard,

@@ -8,6 +8,7 @@ import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.vm.tuning.LiveShape;
 import io.holdfast.agent.vm.tuning.Shape;
 import io.holdfast.agent.xml.Dom;
+import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
@@ -67,7 +68,7 @@ class TuningTest {
     private String xml(boolean kvm, boolean hugePages) {
         var environment =
                 new DomainXml.Environment("h", kvm, emulator, "iqn", Map.of("store", STORE), Map.of("net", "vmbr0"));
-        return DomainXml.of(start.build(), environment, hugePages, List.of());
+        return DomainXml.of(start.build(), environment, hugePages, List.of(), Xml.NOTHING);
     }
 
     private static String defined(String xml) throws Exception {

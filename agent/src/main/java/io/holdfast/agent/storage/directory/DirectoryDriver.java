@@ -13,6 +13,7 @@ import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.agent.storage.WriterGroup;
 import io.holdfast.agent.system.Mount;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
@@ -86,6 +87,23 @@ public record DirectoryDriver(Datastore datastore, NfsMounts mounts) implements 
         if (shared().hasNfs()) {
             mounts.addTo(shared(), status);
         }
+        status.setLateWrites(LateWriteWatch.of(datastore).found());
+    }
+
+    @Override
+    public void look() {
+        LateWriteWatch.of(datastore).look(this);
+    }
+
+    @Override
+    public boolean locksOutByGroup() throws IOException {
+        return LateWriteWatch.of(datastore).locksOut(this);
+    }
+
+    @Override
+    public Optional<WriterGroup> writerGroup(String volume) throws IOException {
+        Path file = Path.of(sourceFolder(), volume);
+        return Files.isRegularFile(file) ? WriterGroup.of(file) : Optional.empty();
     }
 
     /** Other files in a directory do no harm: they may be disks that VMs are to get. */

@@ -132,19 +132,27 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
                 .containsAll(datastoreIds);
     }
 
-    /** See {@link StorageDriver#open}. */
+    /** Lets a QEMU that runs already find and open these disks. */
     public void open(List<Disk> disks, Map<String, Datastore> datastores) throws IOException {
+        reach(disks, datastores);
+        disks.forEach(disk -> handToQemu(disk, datastores));
+    }
+
+    /** See {@link StorageDriver#open}. */
+    public void reach(List<Disk> disks, Map<String, Datastore> datastores) throws IOException {
         Map<String, List<String>> volumes = disks.stream()
                 .collect(Collectors.groupingBy(
                         Disk::getDatastoreId, Collectors.mapping(Disk::getVolume, Collectors.toList())));
         for (Map.Entry<String, List<String>> some : volumes.entrySet()) {
             opening(some.getKey(), datastores).open(some.getValue());
         }
-        for (Disk disk : disks) {
-            // QEMU never opens a firmware volume, which holds the secrets of a TPM.
-            if (disk.getFormat() != DiskFormat.DISK_FIRMWARE) {
-                leased(disk.getDatastoreId(), datastores).handToQemu(disk, datastores.values());
-            }
+    }
+
+    /** See {@link StorageDriver#handToQemu}. */
+    public static void handToQemu(Disk disk, Map<String, Datastore> datastores) {
+        // QEMU never opens a firmware volume, which holds the secrets of a TPM.
+        if (disk.getFormat() != DiskFormat.DISK_FIRMWARE) {
+            of(disk.getDatastoreId(), datastores).handToQemu(disk, datastores.values());
         }
     }
 
