@@ -146,7 +146,7 @@ function Settings({ store }: Props) {
     ...(ceph && { monitors: ceph.monitors.join(", "), pool: ceph.pool, cephUsername: ceph.username }),
     ...(san && { wwid: san.wwid, thin: yes(san.thin), reservations: yes(san.reservations) }),
     profile: words.t(`datastores.profiles.${store.leaseProfile ?? "custom"}`),
-    inFlight: formats.duration(store.inFlightMillis ?? 0),
+    inFlight: formats.duration(store.restartWaitMillis ?? 0),
   };
   const title = words.t("thing.settings");
   return (

@@ -3,6 +3,7 @@ package io.holdfast.core;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.Hello;
+import io.holdfast.core.health.LateWrites;
 import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LinkTrouble;
@@ -99,6 +100,7 @@ final class FakeHost {
 
     boolean storageSlow;
     boolean noCarrier;
+    LateWrites lateWrites = LateWrites.UNKNOWN;
     boolean forgedMail;
     /** Of the business uplink, and of the management network's. */
     LinkTrouble trouble = LinkTrouble.NONE;

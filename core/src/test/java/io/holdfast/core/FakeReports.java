@@ -87,18 +87,19 @@ record FakeReports(FakeHost fake) {
 
     private LeaseStatus lease(DatastoreId datastore, long ageNanos, boolean holds) {
         return new LeaseStatus(
-                datastore,
-                fake.generation,
-                fake.sequence,
-                fake.neverRenewed ? -1 : ageNanos / 1_000_000,
-                holds,
-                "",
-                5,
-                fake.storageSlow,
-                datastore.equals(SECOND) ? fake.spaceOnSecond : fake.space,
-                fake.forgedMail,
-                fake.paths,
-                fake.noCarrier);
+                        datastore,
+                        fake.generation,
+                        fake.sequence,
+                        fake.neverRenewed ? -1 : ageNanos / 1_000_000,
+                        holds,
+                        "",
+                        5,
+                        fake.storageSlow,
+                        datastore.equals(SECOND) ? fake.spaceOnSecond : fake.space,
+                        fake.forgedMail,
+                        fake.paths,
+                        fake.noCarrier)
+                .with(fake.lateWrites);
     }
 
     private static LeaseObservation observation(DatastoreId datastore, HostId host, FakeHost.Seen slot) {

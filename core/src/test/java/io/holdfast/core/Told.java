@@ -95,7 +95,8 @@ final class Told {
                         one.legs(),
                         one.readAfter(),
                         mount,
-                        metadataPercent))
+                        metadataPercent,
+                        one.lateWrites()))
                 .toList();
         return new Report(
                 of.sequence(),

@@ -3,14 +3,19 @@ package io.holdfast.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.EndCause;
+import io.holdfast.core.health.LateWrites;
+import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On a datastore that holds writes for 20 s, no proof starts the next run sooner. */
@@ -93,6 +98,103 @@ class WritesInFlightTest {
         awaitProof();
         world.request(new Request.SetRequestedState(vm, RequestedState.STARTED));
         assertThat(millisUntilNextRun()).isLessThan(1000);
+    }
+
+    private void hostsTell(LateWrites word) {
+        IntStream.rangeClosed(1, 3).forEach(host -> tell(host, word));
+        world.run(1000);
+    }
+
+    private void tell(int host, LateWrites word) {
+        world.at(host).lateWrites = word;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restartDoesNotWaitWhereItsHostLocksTheFormerWriterOut(boolean newLeader) {
+        hostsTell(LateWrites.REFUSED);
+        world.at(1).powerOff();
+        if (newLeader) {
+            world.restartManager();
+        }
+
+        assertThat(world.until(2 * X, () -> world.state.placements().get(vm).run() > 1))
+                .isLessThan(X - 2000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN", "POSSIBLE", "NONE"})
+    void restartWaitsOnAHostThatLocksNobodyOut(LateWrites word) {
+        tell(1, LateWrites.REFUSED);
+        tell(2, word);
+        tell(3, word);
+        world.run(1000);
+        world.at(1).powerOff();
+        awaitProof();
+
+        assertThat(millisUntilNextRun()).isGreaterThanOrEqualTo(X);
+    }
+
+    @Test
+    void restartWaitsForTheToolsOfAnAgentThatKnowsNoGroups() {
+        hostsTell(LateWrites.REFUSED);
+        tell(1, LateWrites.UNKNOWN);
+        world.run(1000);
+        world.at(1).powerOff();
+        awaitProof();
+
+        assertThat(millisUntilNextRun()).isGreaterThanOrEqualTo(X);
+    }
+
+    @Test
+    void vmWithAKernelOfItsOwnWaitsAlthoughItsHostLocksOut() {
+        hostsTell(LateWrites.REFUSED);
+        Vm plain = World.machine(9);
+        Vm booted = new Vm(
+                plain.id(),
+                plain.name(),
+                1,
+                plain.memoryBytes(),
+                plain.disks(),
+                plain.nics(),
+                new Boot("/boot/guest", "", ""),
+                RequestedState.STARTED,
+                plain.priority(),
+                -1,
+                plain.ha());
+        assertThat(world.request(new Request.AddVm(booted))).isNull();
+        world.until(X, () -> world.runningOn(booted.id()) != null);
+        world.request(new Request.StopVm(booted.id(), true, 0));
+        world.until(X, () -> !world.state.placements().get(booted.id()).live());
+        world.request(new Request.SetRequestedState(booted.id(), RequestedState.STARTED));
+
+        assertThat(world.until(2 * X, () -> world.runningOn(booted.id()) != null))
+                .isGreaterThanOrEqualTo(X);
+    }
+
+    @Test
+    void nothingWaitsOnAFileSystemThatEveryHostCallsItsOwn() {
+        hostsTell(LateWrites.NONE);
+        world.at(1).end(vm, EndCause.CRASHED);
+        world.run(X / 2);
+
+        assertThat(world.state.placements().get(vm).run()).isEqualTo(2);
+    }
+
+    @Test
+    void runningVmGetsTheDiskOfAKilledOneOnlyAfterTheWait() {
+        Disk former = world.state.vms().get(vm).disks().getFirst();
+        world.request(new Request.StopVm(vm, true, 0));
+        awaitProof();
+        assertThat(world.request(new Request.RemoveVm(vm))).isNull();
+        Request plug = new Request.PlugDisk(
+                world.on(2).getFirst(),
+                new Disk("more", former.datastore(), former.volume(), former.sizeBytes(), false, former.format()),
+                false);
+
+        assertThat(world.request(plug)).extracting(Rejected::code).isEqualTo(Rejected.Code.NOT_NOW);
+        world.run(X + 1000);
+        assertThat(world.request(plug)).isNull();
     }
 
     @Test

@@ -216,7 +216,7 @@ public final class Cluster {
     private void addDatastore() {
         if (lab.options().storage() == LabOptions.Storage.DIRECTORY) {
             String path = lab.directory().path().toString();
-            client.post("/datastores", Map.of("name", DATASTORE, "sharedPath", Map.of("path", path)));
+            client.addDatastore(DATASTORE, "sharedPath", Map.of("path", path));
             return;
         }
         if (lab.options().ceph()) {
@@ -226,18 +226,13 @@ public final class Cluster {
                     Map.of("name", DATASTORE, "ceph", CephServer.access(CephServer.POOL, CephServer.USER)));
             return;
         }
-        client.post(
-                "/datastores",
+        client.addDatastore(
+                DATASTORE,
+                "iscsi",
                 Map.of(
-                        "name",
-                        DATASTORE,
-                        "cluster",
-                        CLUSTER,
-                        "iscsi",
-                        Map.of(
-                                "portal", lab.storage().portal(),
-                                "target", StorageServer.TARGET,
-                                "leaseLun", StorageServer.LEASE_LUN)));
+                        "portal", lab.storage().portal(),
+                        "target", StorageServer.TARGET,
+                        "leaseLun", StorageServer.LEASE_LUN));
     }
 
     /** Waits until every host holds its lease, is well and may be given VMs. */

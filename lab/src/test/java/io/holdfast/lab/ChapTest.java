@@ -113,13 +113,8 @@ final class ChapTest {
         String portal = SharedLab.lab().storage().portal();
         SharedLab.lab()
                 .client()
-                .post(
-                        "/datastores",
-                        Map.of(
-                                "name",
-                                "vault",
-                                "iscsi",
-                                Map.of("portal", portal, "target", TARGET, "leaseLun", 1, "chap", login)));
+                .addDatastore(
+                        "vault", "iscsi", Map.of("portal", portal, "target", TARGET, "leaseLun", 1, "chap", login));
     }
 
     /** A host with a new lease takes VMs only after it has read the other hosts' slots. Only a refusal shows that. */

@@ -46,7 +46,6 @@ class FourEyesTest {
                 "PUT /backup-repositories/nas",
                 "{'location': '/mnt/nas', 'appendOnly': true, 'password': '" + TwinRepository.PASSWORD + "'}");
         done(root, "PUT /backup-policies/kept", "{'repository': 'nas', 'tag': 'none', 'keepLast': 30, 'keepDaily': 0}");
-        done(root, "PATCH /datastores/shared", "{'inFlightMillis': 5000}");
         vm("kept");
         done(root, "POST /vms/kept/snapshots", "{'name': 'before'}");
         await().until(() -> root.get("/vms/kept/snapshots")

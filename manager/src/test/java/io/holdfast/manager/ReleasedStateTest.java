@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.IntNode;
 import io.holdfast.core.Request.AdoptRuns.Forgotten;
 import io.holdfast.core.StoredState;
 import io.holdfast.manager.store.Database;
@@ -132,12 +133,23 @@ class ReleasedStateTest {
         return agents;
     }
 
+    /** The former default of a datastore's writes in flight becomes today's. */
+    private static boolean hadNoBound(JsonNode then, String field) {
+        return field.equals("inFlightMillis")
+                && then.path(field).asInt() == 0
+                && Stream.of("iscsi", "san", "sharedPath").anyMatch(then::has)
+                && !then.path("local").asBoolean();
+    }
+
     /** @return how many values were compared */
     private static int compare(String at, JsonNode then, JsonNode now, List<String> differences) {
         int compared = 0;
         if (then.isObject()) {
             for (Map.Entry<String, JsonNode> field : then.properties()) {
-                if (!NOT_STORED.matcher(at + "." + field.getKey()).matches()) {
+                if (hadNoBound(then, field.getKey())) {
+                    compared += compare(
+                            at + "." + field.getKey(), IntNode.valueOf(30_000), now.path(field.getKey()), differences);
+                } else if (!NOT_STORED.matcher(at + "." + field.getKey()).matches()) {
                     compared +=
                             compare(at + "." + field.getKey(), field.getValue(), now.path(field.getKey()), differences);
                 }

@@ -13,6 +13,7 @@ import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.Hello;
+import io.holdfast.protocol.agent.LateWrites;
 import io.holdfast.protocol.agent.Layout;
 import io.holdfast.protocol.agent.LeaseObservation;
 import io.holdfast.protocol.agent.LeaseStatus;
@@ -262,6 +263,12 @@ final class TwinHost {
                         .setPathPauseMillis(datastore.hasSan() ? world.lun.getPauseMillis() : 0)
                         .setCapacityBytes(datastoreBytes)
                         .setFreeBytes(datastoreBytes - takenBytes)
+                        .setLateWrites(
+                                !datastore.hasSharedPath()
+                                        ? LateWrites.LATE_WRITES_UNKNOWN
+                                        : datastore.getSharedPath().hasNfs()
+                                                ? LateWrites.LATE_WRITES_REFUSED
+                                                : LateWrites.LATE_WRITES_NONE)
                         .setHeld(!unmounted));
                 if (datastore.getSharedPath().hasNfs()) {
                     report.getLeasesBuilder(report.getLeasesCount() - 1)

@@ -283,7 +283,7 @@ public final class DatastoreCommands implements Runnable {
                         datastore.survivesAnyPause()
                                 ? session.words().code("any-length")
                                 : View.text(datastore.survivesMillis()))
-                .add("restartWaitMillis", View.text(datastore.inFlightMillis()))
+                .add("restartWaitMillis", View.text(datastore.restartWaitMillis()))
                 .print();
         session.terminal().line("");
         Table table = session.table("host", "state", ">leaseWriteMillis");

@@ -36,7 +36,8 @@ public record LeaseStatus(
         LeaseLegs legs,
         LeaderInstant readAfter,
         @Nullable NfsMount nfs,
-        int metadataPercent) {
+        int metadataPercent,
+        LateWrites lateWrites) {
     public LeaseStatus {
         paths = List.copyOf(paths);
     }
@@ -71,7 +72,8 @@ public record LeaseStatus(
                 LeaseLegs.ONE,
                 LeaderInstant.UNKNOWN,
                 null,
-                0);
+                0,
+                LateWrites.UNKNOWN);
     }
 
     /** This lease with other legs, and another instant of the latest read. */
@@ -92,7 +94,30 @@ public record LeaseStatus(
                 other,
                 read,
                 nfs,
-                metadataPercent);
+                metadataPercent,
+                lateWrites);
+    }
+
+    /** This lease with another word on late writes. */
+    public LeaseStatus with(LateWrites other) {
+        return new LeaseStatus(
+                datastore,
+                generation,
+                sequence,
+                ageMillis,
+                held,
+                error,
+                lastWriteMillis,
+                slow,
+                space,
+                forgedMail,
+                paths,
+                noCarrier,
+                legs,
+                readAfter,
+                nfs,
+                metadataPercent,
+                other);
     }
 
     /** The storage leg holds. Only then can the host use the datastore, and tell what it reads there. */

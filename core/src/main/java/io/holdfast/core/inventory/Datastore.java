@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiryProves false where operations of a dead client may still wait in the storage (Ceph): there an expired
  *     lease is no proof by itself, but only with a blocklist (section 4)
  * @param inFlightMillis how long a write of a dead host or process can still wait on its way into this storage; 0 to
- *     {@link #MOST_IN_FLIGHT_MILLIS}. A restart waits this long after the proof
+ *     {@link #MOST_IN_FLIGHT_MILLIS}. A restart waits this long after the proof, unless the storage refuses such writes
  */
 public record Datastore(
         DatastoreId id,
@@ -22,6 +22,9 @@ public record Datastore(
         int inFlightMillis) {
     /** Ten minutes: more is surely a typing error. */
     public static final int MOST_IN_FLIGHT_MILLIS = 600_000;
+
+    /** The bound of a datastore whose administrator names none: Linux' own time-out for a SCSI command. */
+    public static final int USUAL_IN_FLIGHT_MILLIS = 30_000;
 
     /** The lock-out driver that uses Ceph's blocklist. */
     public static final String CEPH_DRIVER = "ceph";
@@ -189,6 +192,13 @@ public record Datastore(
     /** This datastore under another name. */
     public Datastore withName(String other) {
         return new Datastore(id, other, location, lockOutDriver, expiryProves, inFlightMillis);
+    }
+
+    /** This datastore with the usual bound on its writes in flight, if it needs one and has none. */
+    public Datastore withUsualBound() {
+        return inFlightMillis > 0 || blocklistsAtStart() || onOneHost()
+                ? this
+                : new Datastore(id, name, location, lockOutDriver, expiryProves, USUAL_IN_FLIGHT_MILLIS);
     }
 
     /** Each start has the storage refuse the former clients of its disks, and so stops their queued writes. */

@@ -95,7 +95,18 @@ public final class ManagerClient {
         return send("POST", path, Optional.of(body));
     }
 
-    /** The same under an idempotency key, so that the request can be repeated. */
+    /**
+     * Adds a datastore on the lab's own storage. Its iSCSI target and its directory hold no write of an ended process,
+     * so they get the bound 0. Ceph and NFS keep the defaults, and lock the former writer out.
+     */
+    public JsonNode addDatastore(String name, String kind, Map<String, ?> location) {
+        JsonNode added = post("/datastores", Map.of("name", name, kind, location));
+        return kind.equals("ceph") || kind.equals("nfs")
+                ? added
+                : patch("/datastores/" + name, Map.of("inFlightMillis", 0));
+    }
+
+    /** POST under an idempotency key, so that the request can be repeated. */
     public JsonNode post(String path, Map<String, ?> body, String key) {
         return send("POST", path, Optional.of(body), key);
     }

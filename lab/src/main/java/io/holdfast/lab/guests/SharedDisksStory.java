@@ -145,6 +145,7 @@ public final class SharedDisksStory {
                 lab,
                 "datastore add san --iscsi " + lab.storage().portal() + "/" + StorageServer.TARGET + " --lease-lun "
                         + StorageServer.LEASE_LUN);
+        Operator.type(lab, "datastore set san --in-flight-millis 0");
         cluster.awaitLeases(step);
         Shell.run("ip", "addr", "replace", Network.BUSINESS.address(1) + "/24", "dev", Network.BUSINESS.bridge());
         for (Side side : List.of(first, second)) {

@@ -109,7 +109,7 @@ public final class KvmCluster implements AutoCloseable {
         until(() -> api.hosts().stream().allMatch(host -> host.state().equals("ok")), "not every host reports");
         Map<String, ?> target = Map.of(
                 "portal", lab.storage().portal(), "target", StorageServer.TARGET, "leaseLun", StorageServer.LEASE_LUN);
-        api.post("/datastores", Map.of("name", DATASTORE, "iscsi", target));
+        api.addDatastore(DATASTORE, "iscsi", target);
         awaitWell();
         return "both hosts hold their leases";
     }

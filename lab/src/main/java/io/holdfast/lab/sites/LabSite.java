@@ -76,7 +76,7 @@ public abstract class LabSite {
                         .allMatch(host -> host.state().equals("ok")
                                 && host.agent().state().equals("connected")),
                 "not every host reports");
-        api().post("/datastores", Map.of("name", DATASTORE, kind, location));
+        api().addDatastore(DATASTORE, kind, location);
         awaitWell();
     }
 

@@ -124,9 +124,7 @@ public final class SanTrials implements AutoCloseable {
 
     private JsonNode post(String name, int target, int number) {
         String wwid = wwid(target, number);
-        return api.post(
-                "/datastores",
-                Map.of("name", name, "san", Map.of("wwid", wwid, "reservations", reserved, "thin", number != 2)));
+        return api.addDatastore(name, "san", Map.of("wwid", wwid, "reservations", reserved, "thin", number != 2));
     }
 
     private static String wwid(int target, int number) {

@@ -149,7 +149,12 @@ record DatastoreImport(
         if (definitions == null) {
             DatastoreId id = header.isEmpty() ? asked.id() : new DatastoreId(header);
             return new Datastore(
-                    id, asked.name(), NfsFields.as(id, asked.location()), asked.lockOutDriver(), asked.expiryProves());
+                            id,
+                            asked.name(),
+                            NfsFields.as(id, asked.location()),
+                            asked.lockOutDriver(),
+                            asked.expiryProves())
+                    .withUsualBound();
         }
         Definitions.Storage former = definitions.storage();
         Datastore.Location location = asked.location();
@@ -160,7 +165,13 @@ record DatastoreImport(
         }
         DatastoreId id = header.isEmpty() ? former.id() : new DatastoreId(header);
         return new Datastore(
-                id, asked.name(), NfsFields.as(id, location), driver, asked.expiryProves(), former.inFlightMillis());
+                        id,
+                        asked.name(),
+                        NfsFields.as(id, location),
+                        driver,
+                        asked.expiryProves(),
+                        former.inFlightMillis())
+                .withUsualBound();
     }
 
     /** The volumes that are there. A host can't list the LUNs of a target, so there the definitions are believed. */

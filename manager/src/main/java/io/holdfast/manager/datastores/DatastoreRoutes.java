@@ -172,7 +172,8 @@ public final class DatastoreRoutes {
             named = local(loop.state(), named);
         }
         fields.end();
-        Datastore datastore = CephFields.checked(loop.state(), SanFields.withDriver(named, fields), calls);
+        Datastore datastore = CephFields.checked(loop.state(), SanFields.withDriver(named, fields), calls)
+                .withUsualBound();
         clusters.all().forEach(other -> refuseTaken(other.state(), datastore, other == loop));
         if (RequestPreview.refusal(loop.state(), new Request.AddDatastore(datastore)) instanceof Rejected rejected) {
             throw ProblemException.of(rejected);

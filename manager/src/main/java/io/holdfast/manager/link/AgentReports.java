@@ -7,6 +7,7 @@ import io.holdfast.core.health.GuestCpu;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.GuestLayout;
 import io.holdfast.core.health.HostHardware;
+import io.holdfast.core.health.LateWrites;
 import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
@@ -230,7 +231,13 @@ public final class AgentReports {
                 new LeaderInstant(
                         lease.getReadAfter().getEpoch(), lease.getReadAfter().getNanos()),
                 lease.hasNfs() ? mount(lease.getNfs()) : null,
-                lease.getMetadataPercent());
+                lease.getMetadataPercent(),
+                switch (lease.getLateWrites()) {
+                    case LATE_WRITES_POSSIBLE -> LateWrites.POSSIBLE;
+                    case LATE_WRITES_REFUSED -> LateWrites.REFUSED;
+                    case LATE_WRITES_NONE -> LateWrites.NONE;
+                    case LATE_WRITES_UNKNOWN, UNRECOGNIZED -> LateWrites.UNKNOWN;
+                });
     }
 
     private static NfsMount mount(io.holdfast.protocol.agent.NfsMount mount) {

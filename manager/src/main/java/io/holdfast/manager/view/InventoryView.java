@@ -6,6 +6,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.MoveWays;
+import io.holdfast.core.decision.recovery.FileLockOut;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;
@@ -379,6 +380,7 @@ public final class InventoryView {
         }
         LeaseProfile lease = state.cluster().settings().lease();
         result.inFlightMillis(datastore.inFlightMillis())
+                .restartWaitMillis(FileLockOut.restartWaitMillis(state, datastore))
                 .leaseProfile(profile(lease))
                 .survivesMillis(lease.survivedPauseMillis())
                 .survivesAnyPause(!Grants.someLackSecondLeg(state.health().values()));

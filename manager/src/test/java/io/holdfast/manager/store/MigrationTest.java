@@ -135,7 +135,10 @@ class MigrationTest {
         database.migrate();
         try (SqlLedger ledger = ledger(database)) {
             assertThat(ledger.load(CLUSTER).cluster()).isEqualTo(Cluster.of(CLUSTER, "one"));
-            assertThat(ledger.load(CLUSTER).datastores().values()).containsExactly(SAN);
+            assertThat(ledger.load(CLUSTER).datastores().values())
+                    .singleElement()
+                    .isEqualTo(SAN.withUsualBound())
+                    .returns(30_000, Datastore::inFlightMillis);
             assertThat(ledger.load(CLUSTER).vms().values()).singleElement().satisfies(vm -> {
                 assertThat(vm.ha()).isEqualTo(HaSettings.DEFAULT);
                 assertThat(vm.priority()).isEqualTo(RestartPriority.HIGH);

@@ -8,12 +8,33 @@ import io.holdfast.simulator.world.Invariant;
 import io.holdfast.simulator.world.SimHost;
 import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.World;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
-/** Section 3: a storage may hold a write for its bound. Until then nobody writes those disks, not even a woken run. */
+/**
+ * Section 3: a storage may hold a write for its bound. Until then nobody writes those disks, not even a woken run,
+ * unless a start has had the storage refuse that write.
+ */
 public final class LateWritesLandFirst implements Invariant {
-    private final Map<VmId, Long> heldUntil = new HashMap<>();
+    /** @param stoppable false: root has sent it, or it goes to a shared disk, so it passes a lock-out on NFS */
+    private record Held(DatastoreId datastore, boolean stoppable, long untilNanos) {}
+
+    private final Map<VmId, List<Held>> held = new HashMap<>();
+
+    private List<Held> heldOf(World world, SimProcess process) {
+        List<Held> writes = held.computeIfAbsent(process.vm.id(), _ -> new ArrayList<>());
+        writes.removeIf(write -> write.untilNanos() <= world.now());
+        return writes;
+    }
+
+    @Override
+    public void started(World world, SimProcess process, SimHost host) {
+        heldOf(world, process)
+                .removeIf(write ->
+                        write.stoppable() && world.storage(write.datastore()).locksOutAtStartOn(host));
+    }
 
     @Override
     public void guestEnded(World world, SimProcess process, SimHost host, Ending how) {
@@ -28,14 +49,19 @@ public final class LateWritesLandFirst implements Invariant {
             // A lock-out has dropped what the storage held of this host.
             if (world.start.datastores().get(id) instanceof Datastore datastore
                     && !world.storage(id).refuses(host.index)) {
-                heldUntil.merge(process.vm.id(), world.now() + 1_000_000L * datastore.inFlightMillis(), Math::max);
+                boolean stoppable = process.hasGuest()
+                        && process.vm.disks().stream()
+                                .noneMatch(disk ->
+                                        disk.shared() && disk.datastore().equals(id));
+                heldOf(world, process)
+                        .add(new Held(id, stoppable, world.now() + 1_000_000L * datastore.inFlightMillis()));
             }
         }
     }
 
     @Override
     public void writerBegins(World world, SimProcess process, SimHost host) {
-        if (world.now() < heldUntil.getOrDefault(process.vm.id(), 0L)) {
+        if (!heldOf(world, process).isEmpty()) {
             throw violated(process.vm.id() + " run " + process.run + " writes on " + host.id
                     + ", while older writes may still land");
         }

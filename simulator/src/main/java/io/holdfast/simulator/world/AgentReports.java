@@ -5,6 +5,7 @@ import io.holdfast.agent.rule.ObserverRule;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.HostHardware;
+import io.holdfast.core.health.LateWrites;
 import io.holdfast.core.health.LeaseLegs;
 import io.holdfast.core.health.LeaseObservation;
 import io.holdfast.core.health.LeaseStatus;
@@ -92,7 +93,8 @@ final class AgentReports {
                     legs(storage, lease, now),
                     agent.grants.readAfter(agent.readBegan[storage.index]),
                     null,
-                    0));
+                    0,
+                    storage.locksOutAtStartOn(agent.host) ? LateWrites.REFUSED : LateWrites.UNKNOWN));
         }
         return result;
     }

@@ -20,6 +20,9 @@ public interface Invariant {
         return new Violation(name(), what);
     }
 
+    /** A run is started afresh, and its agent has shut out the former writers where it can. */
+    default void started(World world, SimProcess process, SimHost host) {}
+
     /** A process is about to be able to write its VM's disks. */
     default void writerBegins(World world, SimProcess process, SimHost host) {}
 

@@ -306,7 +306,7 @@ public final class SimHost {
         SimProcess process = new SimProcess(vm, run);
         processes.put(vm.id(), process);
         world.say(id.value(), "starts " + vm.id() + " run " + run);
-        world.truth.takesOver(process);
+        world.truth.takesOver(process, this);
         if (world.truth.canWrite(process, this)) {
             world.truth.writerBegins(process, this);
         }

@@ -108,6 +108,11 @@ public final class SimStorage {
         networkFileSystem = true;
     }
 
+    /** Every second NFS server refuses a former writer, once a present agent has given the file to a new group. */
+    public boolean locksOutAtStartOn(SimHost host) {
+        return networkFileSystem && index % 2 == 0 && !host.oldAgent;
+    }
+
     /** The kernel of this host may hold a write that its keeper can't take back. */
     boolean unboundedWrites(SimHost host) {
         return networkFileSystem && (host.oldKeeper || !host.cancelsNfsWrites);

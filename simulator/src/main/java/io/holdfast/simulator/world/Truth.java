@@ -83,7 +83,8 @@ public final class Truth {
     }
 
     /** The former run stays a writer here, so that the take-over hides no wrong proof. */
-    void takesOver(SimProcess starting) {
+    void takesOver(SimProcess starting, SimHost host) {
+        invariants.forEach(invariant -> invariant.started(world, starting, host));
         if (world.rules.takesOver(starting.vm.id(), starting.vm.id())) {
             queued.remove(starting.vm.id());
         }

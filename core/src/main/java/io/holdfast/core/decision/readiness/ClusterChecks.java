@@ -3,6 +3,8 @@ package io.holdfast.core.decision.readiness;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.recovery.FileLockOut;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.readiness.Check;
@@ -67,12 +69,15 @@ final class ClusterChecks {
     /** What is assumed of the storage, and which guests outlast less than others. */
     private static List<Check> limits(StepDraft turn) {
         List<Check> lines = new ArrayList<>();
-        List<String> bounds = turn.datastores().values().stream()
-                .filter(each -> !each.blocklistsAtStart())
-                .map(each -> each.name() + " " + each.inFlightMillis() + " ms")
-                .toList();
-        if (!bounds.isEmpty()) {
-            lines.add(line(Topic.LEASE, Mark.OK, Finding.WRITES_IN_FLIGHT, String.join(", ", bounds)));
+        for (Datastore each : turn.datastores().values()) {
+            if (!each.blocklistsAtStart() && !each.onOneHost() && !FileLockOut.needless(turn, each.id())) {
+                Finding finding = FileLockOut.everywhere(turn, each.id())
+                        ? Finding.WRITES_REFUSED
+                        : each.location() instanceof Datastore.Location.SharedPath
+                                ? Finding.WRITES_NOT_REFUSED
+                                : Finding.WRITES_IN_FLIGHT;
+                lines.add(line(Topic.LEASE, Mark.OK, finding, each.name(), each.inFlightMillis() + " ms"));
+            }
         }
         List<String> members =
                 turn.stored().sharing().values().stream().map(Vm::name).toList();

@@ -184,7 +184,8 @@ final class PlayedHost {
         boolean silent = outageMillis >= profile.lossMillis();
         boolean held = lease.held() && (!silent || livesOnGrants());
         return new LeaseStatus(lease.datastore(), lease.generation(), lease.sequence(), outageMillis, held, "", 0)
-                .with(new LeaseLegs(granted, held && silent, 0, false, false, false), LeaderInstant.UNKNOWN);
+                .with(new LeaseLegs(granted, held && silent, 0, false, false, false), LeaderInstant.UNKNOWN)
+                .with(lease.lateWrites());
     }
 
     /** @param slots of all other hosts */

@@ -47,10 +47,13 @@ public final class GuestFences {
                 : of(turn, vm).lastRun();
     }
 
-    /** The answer to a program. It waits for the writes in flight as a start does: a partner may replay a journal. */
+    /**
+     * The answer to a program. It waits for the writes in flight on a shared disk: a partner may replay a journal
+     * there.
+     */
     public static boolean hasEnded(State state, VmId vm, long run) {
         StepDraft turn = new StepDraft(state, new Now(Math.max(1, state.working.lastEventNanos()), 1));
-        return run <= of(turn, vm).endedRun() && mayTell(turn, vm) && !WritesInFlight.possible(turn, vm);
+        return run <= of(turn, vm).endedRun() && mayTell(turn, vm) && !WritesInFlight.possibleOnSharedDisk(turn, vm);
     }
 
     /**

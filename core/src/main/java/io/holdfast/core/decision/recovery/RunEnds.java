@@ -44,7 +44,7 @@ public final class RunEnds {
         }
         VmId vm = placement.vm();
         turn.stops = turn.stops.minus(RunKey.of(placement));
-        WritesInFlight.ended(turn, vm, told);
+        WritesInFlight.ended(turn, placement, told);
         if (told == null) {
             FileLocks.left(turn, placement);
         }

@@ -95,7 +95,7 @@ final class StartOrder {
 
     private static void startOrHold(StepDraft turn, Recovery recovery, Map<HostId, Integer> starting) {
         HostId host = Objects.requireNonNull(recovery.plannedHost());
-        if (WritesInFlight.possible(turn, recovery.vm())) {
+        if (WritesInFlight.holdStart(turn, recovery.vm(), host)) {
             hold(turn, recovery, new Waiting(Waiting.Reason.WRITES_IN_FLIGHT, List.of()));
         } else if (FileLocks.hold(turn, recovery.vm())) {
             hold(turn, recovery, new Waiting(Waiting.Reason.FILE_LOCKS, List.of()));

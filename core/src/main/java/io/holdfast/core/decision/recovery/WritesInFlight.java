@@ -4,21 +4,22 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proof says that a run sends no more writes. Writes that it has sent may still wait in an array or a network (hole
- * S10). So the next run waits for the datastore's {@link Datastore#inFlightMillis}, whatever the proof was. Only an
- * orderly end needs no wait. A wake waits too: the guest repeats its open writes, and the first copies must not land
- * after later ones.
+ * A proof says that a run sends no more writes. Writes that it has sent may still wait in an array or a network. So the
+ * next run waits for the datastore's {@link Datastore#inFlightMillis}, whatever the proof was. An orderly end needs no
+ * wait, and neither does a start that has the storage refuse the former writer ({@link FileLockOut}). A wake waits too:
+ * the guest repeats its open writes, and the first copies must not land after later ones.
  */
 public final class WritesInFlight {
     /** The process has completed its writes, or has made none. */
@@ -28,11 +29,14 @@ public final class WritesInFlight {
     /** A wake that takes longer is worth an alarm. */
     static final int WAKE_MILLIS = 15_000;
 
+    /** Before the key of a volume whose former writer would pass a lock-out. */
+    private static final String UNSTOPPABLE = "/unstoppable/";
+
     private WritesInFlight() {}
 
     /** Begins the wait. A null cause means that the end was not the agent's word. */
-    public static void ended(StepDraft turn, VmId id, @Nullable EndCause cause) {
-        Vm vm = turn.vms().get(id);
+    public static void ended(StepDraft turn, Placement run, @Nullable EndCause cause) {
+        Vm vm = turn.vms().get(run.vm());
         if (vm == null || (cause != null && ORDERLY.contains(cause))) {
             return;
         }
@@ -40,6 +44,9 @@ public final class WritesInFlight {
             Datastore datastore = turn.datastores().get(disk.datastore());
             if (datastore != null && !disk.readOnly()) {
                 begin(turn, datastore, key(datastore, disk));
+                if (!FileLockOut.stopsWriter(turn, vm, run.host(), disk)) {
+                    begin(turn, datastore, UNSTOPPABLE + key(datastore, disk));
+                }
             }
         }
     }
@@ -62,7 +69,7 @@ public final class WritesInFlight {
     static int parked(StepDraft turn, Placement run) {
         Datastore slowest = run.generations().stream()
                 .map(lease -> turn.datastores().get(lease.datastore()))
-                .filter(Objects::nonNull)
+                .filter(datastore -> datastore != null && !FileLockOut.needless(turn, datastore.id()))
                 .max(Comparator.comparingInt(Datastore::inFlightMillis))
                 .orElse(null);
         if (slowest == null) {
@@ -78,7 +85,8 @@ public final class WritesInFlight {
     static boolean holdWake(StepDraft turn, Placement run) {
         return lasts(turn, parkedKey(run))
                 || run.generations().stream()
-                        .anyMatch(lease -> lasts(turn, lease.datastore().value()));
+                        .anyMatch(lease -> lasts(turn, lease.datastore().value())
+                                && !FileLockOut.needless(turn, lease.datastore()));
     }
 
     static boolean wakeOverdue(StepDraft turn, Placement run) {
@@ -120,13 +128,48 @@ public final class WritesInFlight {
     }
 
     /** Writes of a former run, also of another VM, may still land on a disk that this VM writes. */
-    public static boolean possible(StepDraft turn, VmId id) {
-        Vm vm = turn.vms().get(id);
-        for (Disk disk : vm == null ? List.<Disk>of() : vm.disks()) {
+    static boolean possible(StepDraft turn, VmId id) {
+        return onAnyDisk(turn, id, (_, _) -> true);
+    }
+
+    /** The same for the disks that its partners write too. */
+    static boolean possibleOnSharedDisk(StepDraft turn, VmId id) {
+        return onAnyDisk(turn, id, (_, disk) -> disk.shared());
+    }
+
+    /** The same after this host has locked out the former writers, where it can. */
+    static boolean holdStart(StepDraft turn, VmId id, HostId host) {
+        return onAnyDisk(
+                turn,
+                id,
+                (vm, disk) -> !FileLockOut.atStart(turn, vm, host, disk)
+                        || lasts(
+                                turn,
+                                UNSTOPPABLE
+                                        + key(
+                                                Objects.requireNonNull(
+                                                        turn.datastores().get(disk.datastore())),
+                                                disk)));
+    }
+
+    /** A run that wrote this volume has ended under this leader, and its writes may still land. */
+    public static boolean linger(StepDraft turn, Disk disk) {
+        return turn.datastores().get(disk.datastore()) instanceof Datastore datastore
+                && lasts(turn, key(datastore, disk))
+                && !FileLockOut.needless(turn, datastore.id());
+    }
+
+    private static boolean onAnyDisk(StepDraft turn, VmId id, BiPredicate<Vm, Disk> matters) {
+        if (!(turn.vms().get(id) instanceof Vm vm)) {
+            return false;
+        }
+        for (Disk disk : vm.disks()) {
             Datastore datastore = turn.datastores().get(disk.datastore());
             if (datastore != null
                     && !disk.readOnly()
-                    && (lasts(turn, datastore.id().value()) || lasts(turn, key(datastore, disk)))) {
+                    && (lasts(turn, datastore.id().value()) || lasts(turn, key(datastore, disk)))
+                    && matters.test(vm, disk)
+                    && !FileLockOut.needless(turn, datastore.id())) {
                 return true;
             }
         }

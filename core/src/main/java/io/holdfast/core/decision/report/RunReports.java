@@ -218,7 +218,7 @@ public final class RunReports {
         boolean failedStart = cause == EndCause.START_FAILED || cause == EndCause.CRASHED;
         boolean migrating = turn.placement(vm).migrating();
         if (failedStart && !migrating && recovery != null && recovery.stage() == Stage.STARTING) {
-            WritesInFlight.ended(turn, vm, cause); // A process that crashed may have written already.
+            WritesInFlight.ended(turn, placement, cause); // A process that crashed may have written already.
             Recoveries.startFailed(turn, placement, false, detail);
             return;
         }

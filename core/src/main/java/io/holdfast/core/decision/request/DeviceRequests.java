@@ -13,6 +13,7 @@ import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
+import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -69,6 +70,9 @@ final class DeviceRequests {
                     Refusal.REJECT_VOLUME_UNFINISHED,
                     disk.volume(),
                     turn.name(disk.datastore()));
+        }
+        if (live != null && !disk.readOnly() && !disk.shared() && WritesInFlight.linger(turn, disk)) {
+            return reject(Rejected.Code.NOT_NOW, "volume", Refusal.REJECT_PLUG_LATE_WRITES, disk.volume());
         }
         // Only a start lays the backup under an overlay.
         Rejected rejected = Rejected.first(

@@ -7,7 +7,6 @@ import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.operations.OperationTable;
 import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.SharedVolumes;
-import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -33,7 +32,8 @@ final class DiskMoves {
         if (!(volume.source() instanceof Volume.Source.Replacement move)) {
             return null;
         }
-        if (turn.live(move.vm()) != null || WritesInFlight.possible(turn, move.vm())) {
+        // A late write of the last run is no obstacle: it lands on the old volume, and was never acknowledged.
+        if (turn.live(move.vm()) != null) {
             return reject(Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_DISK_MOVE_RUNS, turn.name(move.vm()));
         }
         return unfit(turn, volume, move);
