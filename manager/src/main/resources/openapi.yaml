@@ -1668,7 +1668,8 @@ paths:
       summary: What an OVA, an OVF, a VMX or a disk would become
       description: >-
         The files stay with the caller. While the answer has `wanted`, read these stretches, add them to `parts`, and ask
-        again. The body may have 8 MiB. Then check each VM with `/vms/preview`, upload its disks, and add it.
+        again. The body may have 8 MiB; those above 64 KiB take turns, and get 429 after 10 s of waiting.
+        Then check each VM with `/vms/preview`, upload its disks, and add it.
       requestBody:
         required: true
         content:
@@ -1679,6 +1680,7 @@ paths:
               properties:
                 cluster: {type: string}
                 files: {type: array, items: {type: string}, description: 'Names of the files that were chosen. The manager picks the one that describes the others'}
+                neighbours: {type: array, items: {type: string}, description: 'Names of other files in their folder. A disk is refused if one of them is a snapshot of it'}
                 size: {type: string, description: 'Id of one of `sizes`; default: what the appliance proposes'}
                 parts: {type: array, items: {$ref: '#/components/schemas/FilePart'}}
       responses:

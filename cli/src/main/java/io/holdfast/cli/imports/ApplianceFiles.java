@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of an appliance on this machine. The manager reads them, by asking for one stretch after the other. */
 final class ApplianceFiles implements AutoCloseable {
+    private static final int MOST_NEIGHBOURS = 10_000;
+
     private Path folder;
     private List<String> chosen;
 
@@ -67,9 +69,13 @@ final class ApplianceFiles implements AutoCloseable {
 
     private Api.Appliance converse(Session session, String size) throws IOException {
         List<Api.FilePart> parts = new ArrayList<>();
+        List<String> neighbours = neighbours();
         while (true) {
-            var question =
-                    new Api.PreviewApplianceRequest().files(chosen).size(size).parts(parts);
+            var question = new Api.PreviewApplianceRequest()
+                    .files(chosen)
+                    .neighbours(neighbours)
+                    .size(size)
+                    .parts(parts);
             Api.Appliance answer =
                     Json.parse(session.api().post(ApiClient.APPLIANCE, question.json()), Api.Appliance::new);
             if (answer.wanted().isEmpty()) {
@@ -79,6 +85,23 @@ final class ApplianceFiles implements AutoCloseable {
                 parts.add(part(wanted));
             }
         }
+    }
+
+    /** Among these the manager looks for snapshots. VirtualBox keeps its own in a subfolder. */
+    private List<String> neighbours() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path place : List.of(folder, folder.resolve("Snapshots"))) {
+            if (Files.isDirectory(place) && Files.isReadable(place)) {
+                try (Stream<Path> all = Files.list(place)) {
+                    all.filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
+                            .limit(MOST_NEIGHBOURS)
+                            .map(file -> folder.relativize(file).toString())
+                            .sorted()
+                            .forEach(found::add);
+                }
+            }
+        }
+        return found;
     }
 
     private Api.FilePart part(Api.FileStretch wanted) throws IOException {

@@ -16,10 +16,16 @@ record Appliance(Parts parts, String size, Set<String> macs) {
 
     private static final int TAR_MARK_AT = 257;
 
-    /** @param chosen names of the caller's files; at least one */
-    Api.Appliance read(List<String> chosen) {
+    /**
+     * @param chosen names of the caller's files; at least one
+     * @param neighbours names of the files that lie beside them
+     */
+    Api.Appliance read(List<String> chosen, List<String> neighbours) {
+        List<String> all = Stream.concat(chosen.stream(), neighbours.stream())
+                .map(Folder::inside)
+                .toList();
         try {
-            return read(describing(chosen)).wanted(List.of());
+            return read(describing(chosen), new Folder.Loose(parts, all)).wanted(List.of());
         } catch (Parts.Wanted more) {
             return new Api.Appliance()
                     .wanted(more.stretches.stream().map(Stretch::view).toList())
@@ -57,8 +63,7 @@ record Appliance(Parts parts, String size, Set<String> macs) {
         return file.replaceFirst("(?i)\\.(gz|xz|bz2|zst)$", "").replaceFirst("(?<=.)\\.[^.]*$", "");
     }
 
-    private Api.Appliance read(String name) {
-        Folder folder = new Folder.Loose(parts);
+    private Api.Appliance read(String name, Folder folder) {
         Stretch file = folder.require(name);
         byte[] head = parts.bytes(file.part(0, Parts.HEAD));
         String beginning = new String(head, StandardCharsets.ISO_8859_1);
@@ -110,8 +115,9 @@ record Appliance(Parts parts, String size, Set<String> macs) {
     }
 
     private Api.Appliance view(List<Machine> machines) {
-        return new Api.Appliance()
-                .sizes(List.of())
-                .vms(machines.stream().map(machine -> machine.view(macs)).toList());
+        List<Api.ApplianceVm> vms =
+                machines.stream().map(machine -> machine.view(macs)).toList();
+        DiskOwners.requireApart(vms);
+        return new Api.Appliance().sizes(List.of()).vms(vms);
     }
 }

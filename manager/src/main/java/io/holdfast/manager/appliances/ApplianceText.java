@@ -18,6 +18,7 @@ enum ApplianceText implements Bundled {
     LACKS_FILE,
     LONG_TEXT,
     MANY_PARTS,
+    MANY_ELEMENTS,
     TOO_MANY,
     NO_XML,
     NO_VM,
@@ -32,6 +33,11 @@ enum ApplianceText implements Bundled {
     PIECE,
     DISK_KIND,
     SAME_FILE,
+    SAME_DATA,
+    RENAMED,
+    LONGER_FILE,
+    OUTDATED,
+    BUSY,
     SHARED,
     PROCESSOR,
     ARM64,
@@ -57,6 +63,7 @@ enum ApplianceText implements Bundled {
     SUSPENDED;
 
     private static final int UNPROCESSABLE = 422;
+    private static final int TOO_MANY_REQUESTS = 429;
 
     /** A stranger's file must not steer the terminal that shows its words. */
     static String printable(String text) {
@@ -76,6 +83,10 @@ enum ApplianceText implements Bundled {
     ProblemException refusal(Object... arguments) {
         Api.Text said = note(arguments);
         return ProblemException.said(
-                UNPROCESSABLE, said.code(), null, said.text().en(), said.text().zh());
+                this == BUSY ? TOO_MANY_REQUESTS : UNPROCESSABLE,
+                said.code(),
+                null,
+                said.text().en(),
+                said.text().zh());
     }
 }

@@ -28,7 +28,9 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
     private static final int LARGEST_DESCRIPTOR = 256 << 10;
     private static final int LARGEST_EMBEDDED = 16 << 10;
     private static final int CHUNKS_AT_ONCE = 64;
-    private static final String QCOW2_MARK = "QFI\373";
+    static final String QCOW2_MARK = "QFI\373";
+
+    private static final List<String> FIRST_EXTENTS = List.of("-flat.vmdk", "-f001.vmdk", "-s001.vmdk");
 
     /** Sectors, kind, file, and the sector in that file where it begins. */
     private static final Pattern EXTENT = Pattern.compile(
@@ -58,6 +60,12 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
      */
     Api.ApplianceDisk inFile(String name, long capacity) {
         Stretch file = folder.require(name);
+        Api.ApplianceDisk disk = inFile(name, file, capacity);
+        new Snapshots(parts, folder).requireNone(name, file);
+        return disk;
+    }
+
+    private Api.ApplianceDisk inFile(String name, Stretch file, long capacity) {
         String head = text(file.part(0, Parts.HEAD));
         if (file.length() <= LARGEST_DESCRIPTOR && !head.startsWith(Vmdk.SPARSE_MARK) && isDescriptor(head)) {
             return described(name, file);
@@ -179,6 +187,7 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
                 .map(extent -> beside + Folder.inside(extent.group(3)))
                 .toList();
         folder.ask(names);
+        requireOwnData(name, names);
         List<Stretch> pieces = new ArrayList<>();
         long capacity = 0;
         for (MatchResult extent : extents) {
@@ -196,8 +205,41 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
             pieces.add(piece);
             capacity += length;
         }
+        if (flat) {
+            requireAllUsed(name, names, pieces);
+        }
         return view(
                 name, capacity, pieces, form(flat ? UploadForm.RAW : UploadForm.SPLIT_VMDK, name, "", names, pieces));
+    }
+
+    /** Who renames the files of a disk leaves their former names in its descriptor. */
+    private void requireOwnData(String descriptor, List<String> named) {
+        String stem = Appliance.stem(Folder.inside(descriptor));
+        List<String> usual = FIRST_EXTENTS.stream().map(ending -> stem + ending).toList();
+        if (usual.stream().anyMatch(own -> named.stream().anyMatch(own::equalsIgnoreCase))) {
+            return;
+        }
+        folder.ask(usual);
+        for (String own : usual) {
+            if (hasData(own)) {
+                throw ApplianceText.RENAMED.refusal(descriptor, named.getFirst(), own);
+            }
+        }
+    }
+
+    /** A flat file may end with a footer, as a VHD does. With more left over, it belongs to another descriptor. */
+    private void requireAllUsed(String descriptor, List<String> names, List<Stretch> pieces) {
+        for (String name : names) {
+            Stretch whole = folder.require(name);
+            long end = pieces.stream()
+                    .filter(whole::overlaps)
+                    .mapToLong(piece -> piece.offset() + piece.length())
+                    .max()
+                    .orElse(0);
+            if (whole.offset() + whole.length() - end >= MIB) {
+                throw ApplianceText.LONGER_FILE.refusal(descriptor, name);
+            }
+        }
     }
 
     private UploadForm form(String format, String disk, String ofAll, List<String> names, List<Stretch> pieces) {

@@ -2,6 +2,7 @@ package io.holdfast.manager.appliances;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,9 @@ interface Folder {
     /** Null: there is none of just this name. */
     @Nullable
     Stretch file(String name);
+
+    /** Of its files, as far as they are known. */
+    Collection<String> names();
 
     /** Lets the caller say at one go which of these it has. */
     default void ask(List<String> names) {}
@@ -46,7 +50,7 @@ interface Folder {
     }
 
     /** The caller's own. */
-    record Loose(Parts parts) implements Folder {
+    record Loose(Parts parts, List<String> names) implements Folder {
         @Override
         public @Nullable Stretch file(String name) {
             return parts.file(name);

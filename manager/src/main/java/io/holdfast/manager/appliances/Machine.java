@@ -16,6 +16,7 @@ final class Machine {
     static final String SECURE_BOOT = "secure-boot";
 
     private static final int MOST_DISKS = 256;
+    private static final int MOST_NOTES = 500;
     private static final Pattern ARM64 = Pattern.compile("(?i)^arm-|arm64|aarch64");
     private static final Pattern OTHER_PROCESSOR = Pattern.compile("(?i)ppc64|s390x");
 
@@ -82,12 +83,10 @@ final class Machine {
         }
     }
 
-    /** Whether one of its disks is made of the same bytes. */
-    boolean has(Api.ApplianceDisk disk) {
-        return disks.stream().anyMatch(other -> other.pieces().equals(disk.pieces()));
-    }
-
     void note(ApplianceText text, Object... arguments) {
+        if (notes.size() == MOST_NOTES) {
+            throw ApplianceText.TOO_MANY.refusal(name, MOST_NOTES);
+        }
         notes.add(text.note(arguments));
     }
 

@@ -9,28 +9,69 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.parsers.SAXParser;
+import javax.xml.parsers.SAXParserFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NamedNodeMap;
+import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /** An element of an OVF descriptor. Namespaces do not count, for programs differ in them. */
 record Node(Element element) {
     private static final int DEEPEST = 100;
+    private static final String DEPTH_LIMIT = "jdk.xml.maxElementDepth";
+    private static final String NO_DOCTYPE = "http://apache.org/xml/features/disallow-doctype-decl";
+
+    /** Elements and attributes together. A virtual machine has a few hundred. */
+    private static final int MOST_NODES = 100_000;
 
     /** Somebody else has written it: it declares no entities, and nothing outside it is read. */
     static Node parse(String file, byte[] descriptor) {
         try {
+            requireFewNodes(file, descriptor);
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            factory.setAttribute("jdk.xml.maxElementDepth", DEEPEST);
+            factory.setFeature(NO_DOCTYPE, true);
+            factory.setAttribute(DEPTH_LIMIT, DEEPEST);
+            factory.setIgnoringComments(true);
+            factory.setCoalescing(true);
             DocumentBuilder builder = factory.newDocumentBuilder();
             builder.setErrorHandler(new DefaultHandler());
             return new Node(builder.parse(new ByteArrayInputStream(descriptor)).getDocumentElement());
         } catch (ParserConfigurationException | SAXException | IOException unreadable) {
             throw ApplianceText.NO_XML.refusal(file, String.valueOf(unreadable.getMessage()));
         }
+    }
+
+    /** Counts without building the tree, which takes many times the memory of its text. */
+    private static void requireFewNodes(String file, byte[] descriptor)
+            throws ParserConfigurationException, SAXException, IOException {
+        SAXParserFactory factory = SAXParserFactory.newDefaultInstance();
+        factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+        factory.setFeature(NO_DOCTYPE, true);
+        SAXParser parser = factory.newSAXParser();
+        parser.setProperty(DEPTH_LIMIT, DEEPEST);
+        parser.parse(new ByteArrayInputStream(descriptor), new DefaultHandler() {
+            private int nodes;
+
+            @Override
+            public void startElement(String uri, String localName, String name, Attributes attributes) {
+                count(1 + attributes.getLength());
+            }
+
+            @Override
+            public void processingInstruction(String target, String data) {
+                count(1);
+            }
+
+            private void count(int more) {
+                nodes += more;
+                if (nodes > MOST_NODES) {
+                    throw ApplianceText.MANY_ELEMENTS.refusal(file, MOST_NODES);
+                }
+            }
+        });
     }
 
     /** OVF 0.9 and oVirt tell a section's kind by its type. */

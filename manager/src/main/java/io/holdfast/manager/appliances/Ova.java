@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.SeekableByteChannel;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -65,6 +66,15 @@ final class Ova implements Folder {
     Stretch manifest() {
         String name = ending(".mf", folder);
         return name == null ? null : file(name);
+    }
+
+    @Override
+    public List<String> names() {
+        return members.entrySet().stream()
+                .filter(member ->
+                        member.getKey().startsWith(folder) && !member.getValue().isSparse())
+                .map(member -> member.getKey().substring(folder.length()))
+                .toList();
     }
 
     @Override

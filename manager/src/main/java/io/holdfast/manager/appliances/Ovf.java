@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads an OVF descriptor (DMTF DSP0243), with what VMware, VirtualBox and oVirt add to it. */
 final class Ovf {
     private static final int MOST_VMS = 100;
+    private static final int MOST_ITEMS = 1000;
     private static final Pattern POWER = Pattern.compile("bytes?\\*(2|10)\\^(\\d{1,2})");
 
     /** Controllers and graphics, which every virtual machine gets anew. */
@@ -141,12 +142,18 @@ final class Ovf {
             os.all("OSType", "Description").forEach(word -> machine.readArchitecture(word.text()));
         }
         List<Item> items = Item.of(system, size);
+        if (items.size() > MOST_ITEMS) {
+            throw ApplianceText.TOO_MANY.refusal(machine.name, MOST_ITEMS);
+        }
+        List<Node> adapters = system.all("Adapter").stream()
+                .filter(each -> isTrue(each.attribute("enabled")))
+                .toList();
         List<Item> drives = new ArrayList<>();
         for (Item item : items) {
             switch (item.type()) {
                 case "3" -> machine.cpuCores = cores(item);
                 case "4" -> machine.memoryBytes = bytes(item.text("VirtualQuantity"), item.text("AllocationUnits"), 20);
-                case "10" -> machine.cards.add(card(item, system, machine.cards.size()));
+                case "10" -> machine.cards.add(card(item, adapters, machine.cards.size()));
                 case "17", "31" -> drives.add(item);
                 default -> other(item, machine);
             }
@@ -250,11 +257,8 @@ final class Ovf {
     }
 
     /** VirtualBox has the addresses in a section of its own. */
-    private static Machine.Card card(Item item, Node system, int index) {
-        Optional<Node> adapter = system.all("Adapter").stream()
-                .filter(each -> isTrue(each.attribute("enabled")))
-                .skip(index)
-                .findFirst();
+    private static Machine.Card card(Item item, List<Node> adapters, int index) {
+        Optional<Node> adapter = adapters.stream().skip(index).findFirst();
         String mac = item.text("Address", "MACAddress");
         if (mac.isEmpty()) {
             mac = adapter.map(each -> each.attribute("MACAddress")).orElse("");

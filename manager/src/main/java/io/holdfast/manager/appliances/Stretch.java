@@ -10,6 +10,10 @@ record Stretch(String file, long offset, long length) {
         return new Stretch(file, offset + begin, Math.min(most, length - begin));
     }
 
+    boolean overlaps(Stretch other) {
+        return file.equals(other.file) && offset < other.offset + other.length && other.offset < offset + length;
+    }
+
     Api.FileStretch view() {
         return new Api.FileStretch().file(file).offset(offset).length(length);
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 /** Reads the file in which ESXi, Workstation and Fusion keep a virtual machine. */
 final class Vmx {
+    private static final int MOST_LINES = 20_000;
     private static final Pattern LINE =
             Pattern.compile("(?m)^\\h*+([\\w.:-]++)\\h*+=\\h*+(?:\"([^\"\\v]*+)\"|(\\S++))");
     private static final Pattern ESCAPE = Pattern.compile("\\|(\\p{XDigit}{2})");
@@ -40,7 +41,14 @@ final class Vmx {
     Vmx(String file, byte[] content, Disks disks) {
         this.file = file;
         this.disks = disks;
-        for (MatchResult line : LINE.matcher(VmwareText.of(content)).results().toList()) {
+        List<MatchResult> lines = LINE.matcher(VmwareText.of(content))
+                .results()
+                .limit(MOST_LINES + 1)
+                .toList();
+        if (lines.size() > MOST_LINES) {
+            throw ApplianceText.TOO_MANY.refusal(file, MOST_LINES);
+        }
+        for (MatchResult line : lines) {
             String value = ESCAPE.matcher(line.group(2) != null ? line.group(2) : line.group(3))
                     .replaceAll(
                             code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
@@ -133,10 +141,6 @@ final class Vmx {
             machine.leftOut.add(slot);
         } else {
             Api.ApplianceDisk disk = disks.inFile(name, 0);
-            // ESXi gives disks on different datastores the same name.
-            if (machine.has(disk)) {
-                throw ApplianceText.SAME_FILE.refusal(file, name);
-            }
             boolean shared = text(slot + ".sharing").equalsIgnoreCase("multi-writer")
                     || text(slot.split(":", 2)[0] + ".sharedbus").matches("(?i)physical|virtual");
             machine.add(disk, shared, text(slot + ".mode"));

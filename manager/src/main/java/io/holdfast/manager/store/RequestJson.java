@@ -9,9 +9,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 public final class RequestJson {
     public static final int DEEPEST = 32;
 
+    /** Only the description of an appliance is long enough to have more. */
+    private static final int MOST_TOKENS = 300_000;
+
     public static final ObjectReader READER = new JsonMapper(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(DEEPEST)
+                            .maxTokenCount(MOST_TOKENS)
                             .build())
                     .build())
             .reader();

@@ -68,10 +68,12 @@ class ApplianceTest {
     /** As a client does it. */
     private Api.Appliance read(String size, String... chosen) throws IOException {
         List<Api.FilePart> sent = new ArrayList<>();
+        List<String> neighbours = List.of(folder.toFile().list());
         while (true) {
             String body = new Api.PreviewApplianceRequest().parts(sent).toString();
             Parts parts = new Parts(Fields.of(body).objects("parts"));
-            Api.Appliance answer = new Appliance(parts, size, new HashSet<>(macsInUse)).read(List.of(chosen));
+            Api.Appliance answer =
+                    new Appliance(parts, size, new HashSet<>(macsInUse)).read(List.of(chosen), neighbours);
             if (answer.wanted().isEmpty()) {
                 return answer;
             }
@@ -273,6 +275,81 @@ class ApplianceTest {
     void snapshotIsRefusedBeforeItIsSent() throws Exception {
         shell("qemu-img create -f vmdk base.vmdk 1M; qemu-img create -f vmdk -b base.vmdk -F vmdk delta.vmdk");
         refused("delta.vmdk", "needs its parent");
+    }
+
+    private void describeTwoDisks(String first, String second) throws IOException {
+        write(
+                "a.vmx",
+                "memSize = 128\nscsi0:0.fileName = \"%s\"\nscsi0:1.fileName = \"%s\"\n".formatted(first, second));
+        describe(
+                FILES.replace("a.raw", first) + "<File id='g' href='" + second + "'/><Disk diskId='e' fileRef='g'/>",
+                DISK + item(17, "HostResource", "ovf:/disk/e"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.vmx", "a.ovf"})
+    void twoDisksAreNeverReadFromTheSameBytes(String description) throws Exception {
+        shell("qemu-img create -f vmdk -o subformat=monolithicFlat web.vmdk 512K; mv web.vmdk data.vmdk;"
+                + " mv web-flat.vmdk data-flat.vmdk; qemu-img create -f vmdk -o subformat=monolithicFlat web.vmdk 1M");
+        describeTwoDisks("web.vmdk", "data.vmdk");
+        refused(description, "data.vmdk names web-flat.vmdk as its data, although data-flat.vmdk");
+        refused("data.vmdk", "although data-flat.vmdk");
+        shell("mv data-flat.vmdk kept");
+        refused(description, "web.vmdk and data.vmdk would both be read from web-flat.vmdk");
+        shell("mv kept data-flat.vmdk; sed -i s/web-flat/data-flat/ data.vmdk");
+        assertThat(vm(description).disks()).hasSize(2);
+
+        describeTwoDisks("/vmfs/volumes/one/web.vmdk", "/vmfs/volumes/two/web.vmdk");
+        refused(description, "would both be read from web-flat.vmdk");
+        describeTwoDisks("a.raw", "a.raw");
+        refused(description, "two disks named a.raw");
+        shell("truncate -s 2M web-flat.vmdk");
+        refused("web.vmdk", "only a part of web-flat.vmdk");
+    }
+
+    @Test
+    void disksOfAnArchiveAreApartAndTwoVmsMayNameOne() throws Exception {
+        write("b.raw", "another");
+        describeTwoDisks("a.raw", "b.raw");
+        shell("tar -cf good.ova a.ovf a.raw b.raw");
+        assertThat(vm("good.ova").disks()).hasSize(2);
+        describeTwoDisks("a.raw", "./a.raw");
+        shell("tar -cf bad.ova a.ovf a.raw");
+        refused("bad.ova", "would both be read");
+
+        describe(FILES + "<VirtualSystem id='twin'>" + DISK + "</VirtualSystem>", DISK);
+        assertThat(read("", "a.ovf").vms()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vmdk, web-000001.vmdk, qemu-img create -f vmdk -b web.vmdk -F vmdk web-000001.vmdk",
+        "vmdk, web-000007-sesparse.vmdk, echo >web-000007-sesparse.vmdk",
+        "qcow2, web.1700000000, qemu-img create -f qcow2 -b $PWD/web.qcow2 -F qcow2 web.1700000000",
+        "vhdx, .avhdx, echo >web_5B0E8F7A-13C2-4D6E-9A41-0F2B7C9D3E55.avhdx",
+        "vdi, new.vdi, qemu-img create -f vdi new.vdi 1M; dd if=web.vdi of=new.vdi bs=8 skip=49 seek=53 count=2 conv=notrunc"
+    })
+    void diskBesideItsSnapshotIsRefused(String format, String snapshot, String command) throws Exception {
+        shell("for name in web web-000002 other; do qemu-img create -f %s $name.%1$s 1M; done".formatted(format));
+        assertThat(vm("web." + format).disks()).hasSize(1);
+
+        shell(command);
+        refused("web." + format, snapshot + " holds what was written since");
+        describe(FILES.replace("a.raw", "web." + format), DISK);
+        refused("a.ovf", "is out of date");
+        assertThat(vm("other." + format).disks()).hasSize(1);
+    }
+
+    @Test
+    void longTextIsReadAndEndlessElementsAreRefused() throws IOException {
+        describe(
+                FILES,
+                DISK + "<EulaSection><License>" + "One server only.\n".repeat(200_000) + "</License></EulaSection>");
+        assertThat(vm("a.ovf").disks()).hasSize(1);
+        describe(FILES, DISK + "<ProductSection>" + "<Info/>\n".repeat(500_000) + "</ProductSection>");
+        refused("a.ovf", "more than 100000 elements");
+        write("a.vmx", "a=b\n".repeat(1_000_000));
+        refused("a.vmx", "more than 20000 parts");
     }
 
     @Test
