@@ -182,6 +182,7 @@ export const clusterTasks = {
       await enter("administration", "/accounts");
       const adder = page.locator(".adder", { hasText: person.text("access.addAccount") });
       await person.labelled(person.text("access.name"), adder).fill("helpdesk");
+      await person.choose(adder.getByRole("combobox"), person.text("access.role.viewer"));
       await person.button("access.addAccount").click();
       await person.sees("/sign-in#");
       assert.deepEqual((await manager.get("/accounts/helpdesk")).roles, ["viewer"]);

@@ -42,13 +42,31 @@ export function AccountsPage() {
   );
 }
 
-/** A name and roles, for something new; what came of it stands below. */
-function Adder({ label, add }: { label: string; add: (name: string, held: string[]) => Promise<string> }) {
+/** A link or a token that the manager shows once, with the name that it is for. */
+type Secret = { name: string; value: string };
+
+function ShownOnce({ secret }: { secret: Secret | undefined }) {
+  const { t } = useWords();
+  return secret ? (
+    <p role="status" className="made">
+      {t("access.once", { name: secret.name })} <code>{secret.value}</code>
+    </p>
+  ) : null;
+}
+
+/** A name and roles, for something new. No role is chosen at first: a global one would show every cluster. */
+function Adder({ label, add }: { label: string; add: (name: string, held: string[]) => Promise<void> }) {
   const { t } = useWords();
   const [name, setName] = useState("");
-  const [held, setHeld] = useState<string[]>(["viewer"]);
+  const [held, setHeld] = useState<string[]>([]);
   const options = useGrantOptions();
-  const made = useMutation({ mutationFn: () => add(name, held), onSuccess: () => setName("") });
+  const made = useMutation({
+    mutationFn: () => add(name.trim().toLowerCase(), held),
+    onSuccess: () => {
+      setName("");
+      setHeld([]);
+    },
+  });
   return (
     <>
       <div className="adder">
@@ -62,6 +80,7 @@ function Adder({ label, add }: { label: string; add: (name: string, held: string
           mode="multiple"
           showSearch={byLabel}
           aria-label={t("access.roles")}
+          placeholder={t("access.chooseRoles")}
           value={held}
           onChange={setHeld}
           options={options}
@@ -73,11 +92,6 @@ function Adder({ label, add }: { label: string; add: (name: string, held: string
       {made.error ? (
         <p className="tone-fault sign-in-error" role="alert">
           {made.error.message}
-        </p>
-      ) : null}
-      {made.data ? (
-        <p role="status" className="made">
-          {t("access.once")} <code>{made.data}</code>
         </p>
       ) : null}
     </>
@@ -110,10 +124,10 @@ function Roles({ held, onSave }: { held: string[]; onSave: (roles: string[]) => 
   );
 }
 
-async function linkFor(account: string): Promise<string> {
+async function linkFor(account: string): Promise<Secret> {
   const path = { account };
   const made = unwrap("link", await client.POST("/accounts/{account}/link", { params: { path } }));
-  return location.origin + made.path;
+  return { name: account, value: location.origin + made.path };
 }
 
 function Accounts() {
@@ -126,7 +140,8 @@ function Accounts() {
     queryKey: ["accounts"],
     queryFn: async () => unwrap("accounts", await client.GET("/accounts")).items,
   });
-  const again = () => queries.invalidateQueries({ queryKey: ["accounts"] });
+  // The roles of a token follow those of its maker.
+  const again = () => Promise.all(["accounts", "tokens"].map((key) => queries.invalidateQueries({ queryKey: [key] })));
   const change = useMutation({
     mutationFn: async ({
       account,
@@ -150,7 +165,7 @@ function Accounts() {
   const add = async (name: string, held: string[]) => {
     unwrap("account", await client.POST("/accounts", { body: { name, roles: held } }));
     await again();
-    return linkFor(name.trim().toLowerCase());
+    link.mutate(name);
   };
   if (known.error) return <LoadFailure error={known.error} onRetry={() => void known.refetch()} />;
   const error = [change, remove, reset, link].sort((one, other) => other.submittedAt - one.submittedAt)[0]?.error;
@@ -198,12 +213,18 @@ function Accounts() {
               {t("access.makeLink")}
             </Button>
           ) : null}
-          <Button
-            size="small"
-            onClick={() => change.mutate({ account: account.name, body: { enabled: !account.enabled } })}
-          >
-            {t(account.enabled ? "access.disable" : "access.enable")}
-          </Button>
+          {account.enabled ? (
+            <Popconfirm
+              title={t(account.name === identity?.name ? "access.disableOwnAsk" : "access.disableAsk", { name: account.name })}
+              onConfirm={() => change.mutate({ account: account.name, body: { enabled: false } })}
+            >
+              <Button size="small">{t("access.disable")}</Button>
+            </Popconfirm>
+          ) : (
+            <Button size="small" onClick={() => change.mutate({ account: account.name, body: { enabled: true } })}>
+              {t("access.enable")}
+            </Button>
+          )}
           <Popconfirm
             title={t("access.removeAsk", { name: account.name })}
             onConfirm={() => remove.mutate(account.name)}
@@ -234,12 +255,8 @@ function Accounts() {
           {error.message}
         </p>
       ) : null}
-      {link.data ? (
-        <p role="status" className="made">
-          {t("access.once")} <code>{link.data}</code>
-        </p>
-      ) : null}
       <Adder label={t("access.addAccount")} add={add} />
+      <ShownOnce secret={link.data} />
     </section>
   );
 }
@@ -248,6 +265,7 @@ function Tokens() {
   const { t } = useWords();
   const queries = useQueryClient();
   const formats = useFormats();
+  const [secret, setSecret] = useState<Secret>();
   const roleNames = useRoleNames();
   const known = useQuery({
     queryKey: ["tokens"],
@@ -261,13 +279,21 @@ function Tokens() {
   });
   const add = async (name: string, held: string[]) => {
     const made = unwrap("token", await client.POST("/tokens", { body: { name, roles: held, days: 90 } }));
+    setSecret({ name, value: made.token ?? "" });
     await again();
-    return made.token ?? "";
   };
+  const roles = ({ roles: given, heldRoles: held = given }: Token) =>
+    String(held) === String(given) ? (
+      roleNames(given)
+    ) : (
+      <span className="tone-degraded">
+        {t(held.length ? "access.holdsLess" : "access.holdsNone", { held: roleNames(held), given: roleNames(given) })}
+      </span>
+    );
   if (known.error) return <LoadFailure error={known.error} onRetry={() => void known.refetch()} />;
   const columns: TableColumnsType<Token> = [
     { title: t("access.name"), key: "name", render: (_, token) => <strong>{token.name}</strong> },
-    { title: t("access.roles"), key: "roles", render: (_, token) => roleNames(token.roles) },
+    { title: t("access.roles"), key: "roles", render: (_, token) => roles(token) },
     { title: t("access.ends"), key: "ends", render: (_, token) => formats.dateTime(Date.parse(token.ends)) },
     { title: t("access.by"), key: "by", render: (_, token) => token.by },
     {
@@ -302,6 +328,7 @@ function Tokens() {
         </p>
       ) : null}
       <Adder label={t("access.addToken")} add={add} />
+      <ShownOnce secret={secret} />
     </section>
   );
 }

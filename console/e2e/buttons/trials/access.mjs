@@ -70,13 +70,17 @@ export async function accountsAndTokens({ person, manager }) {
   const add = async (key, name, calls) => {
     const adder = person.page.locator(".adder", { hasText: person.text(key) });
     await person.labelled(person.text("access.name"), adder).fill(name);
+    assert.ok(await person.button(key).isDisabled(), "no role is chosen at first");
+    await person.choose(adder.getByRole("combobox"), person.text("access.role.auditor"));
     await person.press(calls, person.button(key));
   };
   const remove = (name) => person.confirmed(person.button("access.remove", person.row(name)));
   await person.open("/accounts");
   await add("access.addAccount", "wang", ["AccountsPage POST /accounts", "AccountsPage POST /accounts/{account}/link"]);
   await person.sees("/sign-in#");
-  await person.press("AccountsPage PATCH /accounts/{account}", person.button("access.disable", person.row("wang")));
+  assert.deepEqual((await manager.get("/accounts/wang")).roles, ["auditor"]);
+  const switchOff = person.confirmed(person.button("access.disable", person.row("wang")));
+  await person.press("AccountsPage PATCH /accounts/{account}", switchOff);
   await person.sees(person.text("access.state.disabled"), person.row("wang"));
   await person.press("AccountsPage DELETE /accounts/{account}", remove("wang"));
   await manager.gone("/accounts/wang");

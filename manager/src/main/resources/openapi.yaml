@@ -495,7 +495,7 @@ paths:
               properties:
                 name: {type: string}
                 roles: {type: array, items: {$ref: '#/components/schemas/Grant'}}
-                days: {type: integer, minimum: 1, maximum: 3650, default: 90}
+                days: {type: integer, minimum: 1, maximum: 3650, default: 90, description: A token that a token makes ends with that one at the latest}
             examples:
               monitoring: {value: {name: prometheus, roles: [viewer], days: 365}}
       responses:
@@ -507,7 +507,7 @@ paths:
     delete:
       operationId: deleteToken
       x-role: security-officer
-      summary: Remove a token; it lets nobody in any more
+      summary: Remove a token, and those that were made with it; they let nobody in any more
       responses:
         '204': {description: Removed}
         default: {$ref: '#/components/responses/Problem'}
@@ -5354,8 +5354,10 @@ components:
       required: [name, roles, by, created, ends, ended]
       properties:
         name: {type: string}
-        roles: {type: array, items: {$ref: '#/components/schemas/Grant'}}
+        roles: {type: array, items: {$ref: '#/components/schemas/Grant'}, description: Those that it was given}
+        heldRoles: {type: array, items: {$ref: '#/components/schemas/Grant'}, description: 'What it may do now, which is no more than its maker may. Empty: it lets nobody in'}
         by: {type: string, description: Who made it}
+        parent: {type: string, description: 'The token with which it was made, and with which it ends. Empty: none'}
         created: {type: string, format: date-time}
         ends: {type: string, format: date-time}
         ended: {type: boolean}

@@ -181,6 +181,7 @@ class ArchitectureTest {
                 "ALARM_KEY_REVOKED",
                 "ALARM_KEY_EXPIRED",
                 "ALARM_ROLE_GIVEN_TO_GROUP",
+                "ALARM_TOKEN_LOST_ROLES",
                 "ALARM_BACKUP_LATE",
                 "ALARM_BACKUP_PIN",
                 "ALARM_BACKUP_PRUNE",

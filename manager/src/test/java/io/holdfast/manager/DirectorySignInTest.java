@@ -20,7 +20,7 @@ class DirectorySignInTest {
         return anybody.post("/session", "{\"name\": \"" + name + "\", \"password\": \"" + password + "\"}");
     }
 
-    private static String settings(RealDirectory directory, String server, String more) {
+    static String settings(RealDirectory directory, String server, String more) {
         return """
                 {"servers": ["%s"], "authority": "%s", "bindName": "%s", "base": "%s"%s, "roles": [
                   {"group": "%s", "role": "operator"}, {"group": "%s", "role": "auditor"}]}""".formatted(
@@ -33,7 +33,7 @@ class DirectorySignInTest {
                         RealDirectory.AUDITORS);
     }
 
-    private static final String PASSWORD = ", \"bindPassword\": \"" + RealDirectory.SECRET + "\"";
+    static final String PASSWORD = ", \"bindPassword\": \"" + RealDirectory.SECRET + "\"";
 
     static void use(RestClient root, RealDirectory directory, String server) {
         Answer set = root.send("PUT", "/directory", settings(directory, server, PASSWORD));

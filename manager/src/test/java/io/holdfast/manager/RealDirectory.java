@@ -165,6 +165,15 @@ final class RealDirectory implements AutoCloseable {
         return new LDAPConnection("127.0.0.1", port, "cn=root," + BASE, "root");
     }
 
+    /** Removes a person, and adds another with the same name and password. */
+    void replaceByNamesake(String person) throws LDAPException {
+        try (LDAPConnection connection = connection()) {
+            var entry = connection.getEntry("cn=" + person + ",ou=people," + BASE);
+            connection.delete(entry.getDN());
+            connection.add(entry);
+        }
+    }
+
     /** As its administrator: takes everybody but this person out of the group of operators. */
     void onlyOperator(String person) throws LDAPException, LDIFException {
         try (LDAPConnection connection = connection()) {

@@ -34,12 +34,24 @@ public final class TokenCommands implements Runnable {
             for (Api.Token token : answer.items()) {
                 table.row(
                         View.value(token.name()),
-                        AccountCommands.roles(session, token.roles()),
+                        roles(session, token),
                         Cell.of(View.instant(token.ends())),
                         View.value(token.by()));
             }
             table.print(session.terminal(), session.words().of("none.tokens"));
         });
+    }
+
+    private static Cell roles(Session session, Api.Token token) {
+        if (!token.json().has("heldRoles") || token.heldRoles().equals(token.roles())) {
+            return AccountCommands.roles(session, token.roles());
+        }
+        String given = AccountCommands.roles(session, token.roles()).text();
+        String held = AccountCommands.roles(session, token.heldRoles()).text();
+        return Cell.of(
+                held.isEmpty()
+                        ? session.words().of("token.holdsNone", given)
+                        : session.words().of("token.holdsLess", held, given));
     }
 
     @Command(name = "add", description = "Makes a token and prints it, this once")
@@ -56,13 +68,15 @@ public final class TokenCommands implements Runnable {
         Session session = root.session();
         Api.CreateTokenRequest body =
                 new Api.CreateTokenRequest().name(name).days(days).roles(roles);
-        return session.show(
-                session.api().post("/tokens", body.json()),
-                Api.Token::new,
-                token -> session.terminal().line(token.token()));
+        return session.show(session.api().post("/tokens", body.json()), Api.Token::new, token -> {
+            session.terminal().line(token.token());
+            if (!token.parent().isEmpty()) {
+                root.warn(session.words().of("token.endsWithParent", token.parent(), View.instant(token.ends())));
+            }
+        });
     }
 
-    @Command(name = "remove", description = "Removes a token; it lets nobody in any more")
+    @Command(name = "remove", description = "Removes a token, and those that were made with it")
     int remove(@Parameters(paramLabel = "NAME") String name) {
         Session session = root.session();
         session.api().delete(ApiClient.path("tokens", name));

@@ -124,6 +124,24 @@ class UpgradeCommandTest {
         assertThat(run.out()).contains("Manager and hosts have version 2.0.");
     }
 
+    @Test
+    void previewNamesTheTokensThatHoldMoreThanTheirMakers() {
+        server.text("GET /accounts", 200, """
+                {"items": [{"name": "off", "enabled": false, "roles": ["administrator"]},
+                  {"name": "li.na", "enabled": true, "roles": ["operator@east", "auditor"]}]}""");
+        server.text("GET /tokens", 200, """
+                {"items": [{"name": "backup", "by": "off", "roles": ["viewer"]},
+                  {"name": "deploy", "by": "li.na", "roles": ["administrator@east", "operator@eastern/a", "viewer"]},
+                  {"name": "kept-1", "by": "li.na", "roles": ["fencer@east/db", "operator@east:/Shop", "auditor"]},
+                  {"name": "kept-2", "by": "root", "roles": ["administrator"]},
+                  {"name": "expired", "by": "off", "roles": ["viewer"], "ended": true}]}""");
+
+        assertThat(upgrade("--preview").out())
+                .contains("Token backup will stop working: its maker off")
+                .contains("Token deploy will lose administrator@east, operator@eastern/a, which its maker li.na")
+                .doesNotContain("kept-", "expired");
+    }
+
     private List<String> toldOfTheTask() {
         return server.requests().stream()
                 .filter(request -> request.what().equals("PATCH /tasks/t1"))

@@ -404,6 +404,7 @@ public enum Message implements Wording {
     ALARM_PERFORMANCE_HISTORY(WARNING),
     ALARM_SYSLOG(WARNING),
     ALARM_ROLE_GIVEN_TO_GROUP(WARNING),
+    ALARM_TOKEN_LOST_ROLES(WARNING),
     ALARM_FLAPPING(WARNING),
 
     // Management nodes and their arbiter

@@ -103,6 +103,20 @@ public record Account(
                 createdWallMillis);
     }
 
+    Account withSubject(String id) {
+        return new Account(
+                name,
+                roles,
+                password,
+                source,
+                id,
+                enabled,
+                generation,
+                failures,
+                lockedUntilWallMillis,
+                createdWallMillis);
+    }
+
     Account withFailures(int count, long lockedUntil) {
         return new Account(
                 name, roles, password, source, subject, enabled, generation, count, lockedUntil, createdWallMillis);

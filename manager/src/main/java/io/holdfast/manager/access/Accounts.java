@@ -134,7 +134,10 @@ public final class Accounts {
             if (has(account.name())) {
                 return false;
             }
-            store(record(ACCOUNT, account.name(), account));
+            // A namesake inherits no token.
+            List<AccessRecord> changes = withoutTokens(tokensOf(account.name()));
+            changes.add(record(ACCOUNT, account.name(), account));
+            store(changes.toArray(AccessRecord[]::new));
             return true;
         }
     }
@@ -160,10 +163,7 @@ public final class Accounts {
             if (find(name).isEmpty()) {
                 return Optional.empty();
             }
-            List<String> made = known().tokens().values().stream()
-                    .filter(token -> token.by().equals(name))
-                    .map(ApiToken::name)
-                    .toList();
+            List<String> made = tokensOf(name);
             List<AccessRecord> gone = withoutDevices(name);
             gone.add(new AccessRecord(ACCOUNT, name, null));
             known().links().forEach((id, link) -> {
@@ -171,18 +171,32 @@ public final class Accounts {
                     gone.add(new AccessRecord(LINK, id, null));
                 }
             });
-            made.forEach(token -> gone.add(new AccessRecord(TOKEN, token, null)));
+            gone.addAll(withoutTokens(made));
             store(gone.toArray(AccessRecord[]::new));
             return Optional.of(made);
         }
     }
 
-    /** Stores a new token; false: there is one of that name, or an account, or its maker's account is gone. */
+    private List<String> tokensOf(String account) {
+        return tokens().stream()
+                .filter(token -> token.by().equals(account))
+                .map(ApiToken::name)
+                .toList();
+    }
+
+    private static List<AccessRecord> withoutTokens(List<String> names) {
+        List<AccessRecord> gone = new ArrayList<>();
+        names.forEach(name -> gone.add(new AccessRecord(TOKEN, name, null)));
+        return gone;
+    }
+
+    /** Stores a new token; false: there is one of that name, or an account, or its maker is gone. */
     public boolean add(ApiToken token) throws DeposedException {
         synchronized (this) {
             boolean orphan =
                     !token.by().equals(Caller.ROOT.name()) && find(token.by()).isEmpty();
-            if (orphan || has(token.name())) {
+            boolean parentGone = !token.parent().isEmpty() && !known().tokens().containsKey(token.parent());
+            if (orphan || parentGone || has(token.name())) {
                 return false;
             }
             store(record(TOKEN, token.name(), token));
@@ -202,10 +216,22 @@ public final class Accounts {
                 Account fresh = Account.of(source, subject, name, roles, wallMillis.getAsLong());
                 return add(fresh) ? Optional.of(fresh) : Optional.empty();
             }
-            if (before.get().source() != source || !before.get().subject().equals(subject)) {
+            Account old = before.get();
+            boolean sameSubject = old.subject().equals(subject);
+            if (old.source() != source || (source == Source.OPENID && !sameSubject)) {
                 return Optional.empty();
             }
-            return before.get().roles().equals(roles) ? before : change(name, account -> account.withGiven(roles));
+            if (sameSubject && old.roles().equals(roles)) {
+                return before;
+            }
+            // A directory may give the name to a newcomer. Without an id, whoever returns may be one.
+            boolean samePerson = old.subject().isEmpty() ? !old.roles().isEmpty() : sameSubject;
+            Account given = old.withGiven(roles).withSubject(subject);
+            Account changed = samePerson ? given : given.withSessionsEnded();
+            List<AccessRecord> changes = withoutTokens(samePerson ? List.of() : tokensOf(name));
+            changes.add(record(ACCOUNT, name, changed));
+            store(changes.toArray(AccessRecord[]::new));
+            return Optional.of(changed);
         }
     }
 
@@ -309,14 +335,24 @@ public final class Accounts {
         }
     }
 
-    /** Removes a token, which lets nobody in from now on. False: there is none. */
-    public boolean removeToken(String name) throws DeposedException {
+    /**
+     * Removes a token, and all that were made with it or with those. They let nobody in from now on.
+     *
+     * @return names of the other tokens; empty: there is no such token
+     */
+    public Optional<List<String>> removeToken(String name) throws DeposedException {
         synchronized (this) {
             if (!known().tokens().containsKey(name)) {
-                return false;
+                return Optional.empty();
             }
-            store(new AccessRecord(TOKEN, name, null));
-            return true;
+            List<ApiToken> all = tokens();
+            List<String> gone = new ArrayList<>(List.of(name));
+            for (int next = 0; next < gone.size(); next++) {
+                String parent = gone.get(next);
+                all.stream().filter(token -> token.parent().equals(parent)).forEach(token -> gone.add(token.name()));
+            }
+            store(withoutTokens(gone).toArray(AccessRecord[]::new));
+            return Optional.of(List.copyOf(gone.subList(1, gone.size())));
         }
     }
 

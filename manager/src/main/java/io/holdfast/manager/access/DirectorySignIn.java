@@ -161,10 +161,12 @@ public final class DirectorySignIn {
     private void round() throws UnusableException, DeposedException {
         for (Account account : accounts.all()) {
             if (account.source() == Source.DIRECTORY && !account.roles().isEmpty()) {
-                List<Grant> given = find(account.name()).map(Found::roles).orElse(List.of());
-                if (!given.equals(account.roles())) {
+                Optional<Person> person = ask(settings -> ldap.find(settings, password(settings), account.name()));
+                List<Grant> given = person.map(Person::roles).orElse(List.of());
+                String id = person.map(Person::id).orElse(account.subject());
+                if (!given.equals(account.roles()) || !id.equals(account.subject())) {
                     LOG.info("The directory gives {} the roles {} now", account.name(), given);
-                    accounts.takeIn(Source.DIRECTORY, account.subject(), account.name(), given);
+                    accounts.takeIn(Source.DIRECTORY, id, account.name(), given);
                 }
             }
         }

@@ -2,10 +2,12 @@ package io.holdfast.manager.access;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A role, and where it holds.
@@ -63,6 +65,32 @@ public record Grant(Role role, String cluster, String tag, String folder) implem
     /** Whether this grant allows all that the other allows. A subfolder does not count: it can move away. */
     boolean covers(Grant other) {
         return role.covers(other.role) && holdsOn(other.cluster, List.of(other.tag), List.of(other.folder));
+    }
+
+    /** What both lists allow. A tag and a folder, or two folders, have nothing in common: VMs move between them. */
+    static List<Grant> common(List<Grant> given, List<Grant> limit) {
+        List<Grant> result = new ArrayList<>();
+        for (Grant grant : given) {
+            if (limit.stream().anyMatch(other -> other.covers(grant))) {
+                result.add(grant);
+                continue;
+            }
+            List<Grant> parts = limit.stream()
+                    .flatMap(other -> grant.commonWith(other).stream())
+                    .distinct()
+                    .toList();
+            parts.stream()
+                    .filter(part -> parts.stream().noneMatch(other -> !other.equals(part) && other.covers(part)))
+                    .forEach(result::add);
+        }
+        return result.stream().distinct().toList();
+    }
+
+    private Optional<Grant> commonWith(Grant other) {
+        Role weaker = role.covers(other.role) ? other.role : other.role.covers(role) ? role : Role.VIEWER;
+        Grant here = new Grant(weaker, cluster, tag, folder);
+        Grant there = new Grant(weaker, other.cluster, other.tag, other.folder);
+        return here.covers(there) ? Optional.of(there) : Optional.of(here).filter(there::covers);
     }
 
     /**

@@ -20,6 +20,7 @@ import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -55,6 +56,9 @@ final class LdapDirectory {
     /** Not switched off ({@code ADS_UF_ACCOUNTDISABLE} is 2, MS-ADTS 2.2.16). */
     private static final String SWITCHED_ON = "(!(userAccountControl:1.2.840.113556.1.4.803:=2))";
 
+    /** What Active Directory, RFC 4530 and 389 Directory Server call an entry's id. */
+    private static final List<String> IDS = List.of("objectGUID", "entryUUID", "nsUniqueId");
+
     private static final Pattern SERVER = Pattern.compile("ldaps?://[^/?#@]+");
 
     private final Semaphore turns = new Semaphore(TURNS);
@@ -69,9 +73,10 @@ final class LdapDirectory {
      * Somebody the directory knows.
      *
      * @param entry distinguished name
+     * @param id that stays when the entry is renamed, and that no later entry gets; empty: the directory tells none
      * @param roles that its groups give; may be empty
      */
-    record Person(String entry, List<Grant> roles) {}
+    record Person(String entry, String id, List<Grant> roles) {}
 
     /** The directory can't be asked, or not with these settings. Says nothing about the person. */
     static final class AwayException extends Exception {
@@ -253,6 +258,7 @@ final class LdapDirectory {
         }
         return Optional.of(new Person(
                 entry,
+                id(found.getFirst()),
                 settings.roles().stream()
                         .filter(role -> groups.contains(role.group()))
                         .map(GroupRole::role)
@@ -261,11 +267,20 @@ final class LdapDirectory {
                         .toList()));
     }
 
-    /** At most two entries, without their attributes. */
+    private static String id(SearchResultEntry entry) {
+        return IDS.stream()
+                .map(entry::getAttributeValueBytes)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(HexFormat.of()::formatHex)
+                .orElse("");
+    }
+
+    /** At most two entries, with no attribute but their ids. */
     private static List<SearchResultEntry> search(
             LDAPConnection connection, String base, SearchScope scope, Filter filter) throws LDAPException {
         SearchRequest request = new SearchRequest(
-                base, scope, DereferencePolicy.NEVER, 2, 0, false, filter, SearchRequest.NO_ATTRIBUTES);
+                base, scope, DereferencePolicy.NEVER, 2, 0, false, filter, IDS.toArray(String[]::new));
         try {
             return connection.search(request).getSearchEntries();
         } catch (LDAPSearchException failure) {

@@ -11,7 +11,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -148,7 +147,7 @@ public final class SignIn {
         if (person.isEmpty()) {
             return Optional.empty();
         }
-        return taken(Source.DIRECTORY, "", name, person.get().roles());
+        return taken(Source.DIRECTORY, person.get().id(), name, person.get().roles());
     }
 
     /** The account of somebody who has shown elsewhere who it is. Empty: it is switched off. */
@@ -409,14 +408,22 @@ public final class SignIn {
     /**
      * Makes a token.
      *
-     * @param by the account that answers for it, or root; the token ends with this account
+     * @param maker a token that makes one passes on its own maker, and its end if that comes sooner
      * @return what the program shows, which is stored nowhere; empty: there is a token or account of that name, or its
-     *     maker's account is gone
+     *     maker is gone
      */
-    public Optional<String> token(String name, List<Grant> roles, String by, long endsWallMillis)
+    public Optional<String> token(String name, List<Grant> roles, Caller maker, long endsWallMillis)
             throws DeposedException {
         String key = TOKEN_PREFIX + randomText();
-        ApiToken token = new ApiToken(name, roles, digest(key), by, wallMillis.getAsLong(), endsWallMillis);
+        boolean byToken = maker.kind() == Caller.Kind.TOKEN;
+        ApiToken token = new ApiToken(
+                name,
+                roles,
+                digest(key),
+                owner(maker),
+                byToken ? maker.name() : "",
+                wallMillis.getAsLong(),
+                byToken ? Math.min(endsWallMillis, maker.endsWallMillis()) : endsWallMillis);
         return accounts.add(token) ? Optional.of(key) : Optional.empty();
     }
 
@@ -466,7 +473,7 @@ public final class SignIn {
         if (key.startsWith(SESSION_PREFIX)) {
             return session(key.substring(SESSION_PREFIX.length()));
         }
-        return key.startsWith(TOKEN_PREFIX) ? token(key) : Optional.empty();
+        return token(key);
     }
 
     /** The signature is right but for its time. */
@@ -499,16 +506,29 @@ public final class SignIn {
     }
 
     private Optional<Caller> token(String key) {
-        return accounts.tokenBySecret(digest(key))
-                .filter(token -> token.endsWallMillis() > wallMillis.getAsLong())
-                .map(token -> new Caller(token.name(), Caller.Kind.TOKEN, heldBy(token), token.endsWallMillis(), ""));
+        return unexpiredToken(key)
+                .map(token -> new Caller(token.name(), Caller.Kind.TOKEN, heldBy(token), token.endsWallMillis(), ""))
+                .filter(caller -> !caller.roles().isEmpty());
     }
 
-    /** Who has got another duty since must not keep the former one by a token. */
-    private List<Grant> heldBy(ApiToken token) {
-        List<Grant> both = new ArrayList<>(token.roles());
-        accounts.find(token.by()).ifPresent(maker -> both.addAll(maker.roles()));
-        return clash(both) ? readOnly(token.roles()) : token.roles();
+    /** The token with this key, whether or not it holds a role now. */
+    public Optional<ApiToken> unexpiredToken(String key) {
+        return Optional.of(key)
+                .filter(shown -> shown.startsWith(TOKEN_PREFIX))
+                .flatMap(shown -> accounts.tokenBySecret(digest(shown)))
+                .filter(token -> token.endsWallMillis() > wallMillis.getAsLong());
+    }
+
+    /** What a token may do now: no more than its maker. Empty: the maker is switched off, or shares no role with it. */
+    public List<Grant> heldBy(ApiToken token) {
+        if (token.by().equals(Caller.ROOT.name())) {
+            return held(token.roles());
+        }
+        List<Grant> ofMaker = accounts.find(token.by())
+                .filter(Account::enabled)
+                .map(maker -> held(maker.roles()))
+                .orElse(List.of());
+        return Grant.common(token.roles(), ofMaker);
     }
 
     private Optional<Caller> session(String text) {

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Accounts of people, and tokens of programs. */
 public final class AccountRoutes {
@@ -39,6 +40,7 @@ public final class AccountRoutes {
     private final GrantWords words;
     private final Accounts accounts;
     private final SignIn signIn;
+    private final LastWayIn lastWayIn;
     private final LongSupplier wallMillis;
     private final Consumer<Alarm> raised;
     private final Supplier<String> consoleHost;
@@ -60,6 +62,7 @@ public final class AccountRoutes {
         this.raised = raised;
         this.accounts = accounts;
         this.signIn = signIn;
+        lastWayIn = new LastWayIn(accounts, signIn);
         this.wallMillis = wallMillis;
     }
 
@@ -178,6 +181,12 @@ public final class AccountRoutes {
         if (!password.isEmpty()) {
             SessionRoutes.requireStrong(password, before.name());
         }
+        UnaryOperator<Account> change = account -> {
+            Account after = account.with(roles.orElse(account.roles()), enabled.orElse(account.enabled()), !locked);
+            lastWayIn.requireAfterChange(caller, after);
+            return after;
+        };
+        Account _ = change.apply(before); // A refusal must come before the password is stored.
         if (!password.isEmpty() || !Set.copyOf(before.roles()).containsAll(roles.orElse(List.of()))) {
             watch(context, before.name(), roles.orElse(before.roles()));
         }
@@ -188,11 +197,7 @@ public final class AccountRoutes {
             });
         }
         // What isn't named stays as it is by now: somebody else may have switched the account off meanwhile.
-        Account changed = accounts.change(
-                        before.name(),
-                        account ->
-                                account.with(roles.orElse(account.roles()), enabled.orElse(account.enabled()), !locked))
-                .orElseThrow(() -> missing("account", before.name()));
+        Account changed = accounts.change(before.name(), change).orElseThrow(() -> missing("account", before.name()));
         Answers.json(context, view(changed));
     }
 
@@ -212,7 +217,12 @@ public final class AccountRoutes {
 
     private void remove(Context context) throws DeposedException {
         String name = name(context.pathParam("account"));
-        Doorkeeper.endedTokens(context, accounts.remove(name).orElseThrow(() -> missing("account", name)));
+        synchronized (accounts) {
+            lastWayIn.requireWithout(
+                    Doorkeeper.caller(context).orElseThrow(),
+                    account -> account.name().equals(name));
+            Doorkeeper.endedTokens(context, accounts.remove(name).orElseThrow(() -> missing("account", name)));
+        }
         context.status(204);
     }
 
@@ -245,7 +255,9 @@ public final class AccountRoutes {
         return new Api.Token()
                 .name(token.name())
                 .roles(words.words(token.roles()))
+                .heldRoles(words.words(signIn.heldBy(token)))
                 .by(token.by())
+                .parent(token.parent())
                 .created(Texts.instant(token.createdWallMillis()))
                 .ends(Texts.instant(token.endsWallMillis()))
                 .ended(token.endsWallMillis() <= wallMillis.getAsLong());
@@ -269,7 +281,7 @@ public final class AccountRoutes {
             }
         }
         long ends = wallMillis.getAsLong() + Duration.ofDays(days).toMillis();
-        String key = signIn.token(name, roles, signIn.owner(caller), ends)
+        String key = signIn.token(name, roles, caller, ends)
                 .orElseThrow(() -> accounts.has(name)
                         ? ProblemException.about("name", ProblemText.NAME_TAKEN, name)
                         : ProblemException.of(AccessProblem.SESSION_ENDED));
@@ -285,9 +297,7 @@ public final class AccountRoutes {
 
     private void removeToken(Context context) throws DeposedException {
         String name = name(context.pathParam("token"));
-        if (!accounts.removeToken(name)) {
-            throw missing("token", name);
-        }
+        Doorkeeper.endedTokens(context, accounts.removeToken(name).orElseThrow(() -> missing("token", name)));
         context.status(204);
     }
 }

@@ -25,17 +25,19 @@ public final class AccountsFeature {
             Supplier<List<String>> advertised) {
         GrantWords words = new GrantWords(frame.clusters(), frame.folders());
         Consumer<Alarm> raise = alarm -> frame.alarms().tell(alarm, true);
+        LastWayIn lastWayIn = new LastWayIn(people.accounts(), people.signIn());
         people.forwarder().start(frame.workers(), frame.alarms()::tell);
         frame.alarms().add(people.accounts()::alarms);
         frame.alarms().add(people.forwarder()::alarms);
         frame.alarms().add(people.openId()::alarms);
+        TokenWatch.start(frame, people);
         frame.serve(new CertificateRoutes(certificate).routes());
         frame.serve(new AuditRoutes(audit, people.forwarder(), words.auditNames()).routes());
         frame.serve(new SessionRoutes(words, people, frame::wallMillis).routes());
         frame.serve(new IdleLimitRoutes(people.signIn().idle()).routes());
         frame.serve(new PasskeyRoutes(people).routes());
         frame.serve(new SecondFactorRoutes(people).routes());
-        frame.serve(new OpenIdRoutes(words, people.openId(), raise).routes());
+        frame.serve(new OpenIdRoutes(words, people.openId(), lastWayIn, raise).routes());
         frame.serve(new AccountRoutes(
                         words,
                         people.accounts(),
@@ -44,6 +46,6 @@ public final class AccountsFeature {
                         raise,
                         () -> ConsoleHost.of(supervisor.get(), advertised.get()))
                 .routes());
-        frame.serve(new DirectoryRoutes(words, people.directory(), raise).routes());
+        frame.serve(new DirectoryRoutes(words, people.directory(), lastWayIn, raise).routes());
     }
 }

@@ -2,9 +2,11 @@ package io.holdfast.manager.accounts;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.Alarm;
+import io.holdfast.manager.access.Caller;
 import io.holdfast.manager.access.DirectorySettings;
 import io.holdfast.manager.access.DirectorySignIn;
 import io.holdfast.manager.access.GroupRole;
+import io.holdfast.manager.access.Source;
 import io.holdfast.manager.access.UnusableException;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Doorkeeper;
@@ -25,11 +27,13 @@ public final class DirectoryRoutes {
     private static final String PEOPLE = "(objectClass=person)";
 
     private final GrantWords words;
+    private final LastWayIn lastWayIn;
     private final DirectorySignIn directory;
     private final Consumer<Alarm> raised;
 
     /** @param raised is told of a new alarm */
-    public DirectoryRoutes(GrantWords words, DirectorySignIn directory, Consumer<Alarm> raised) {
+    DirectoryRoutes(GrantWords words, DirectorySignIn directory, LastWayIn lastWayIn, Consumer<Alarm> raised) {
+        this.lastWayIn = lastWayIn;
         this.words = words;
         this.directory = directory;
         this.raised = raised;
@@ -83,10 +87,10 @@ public final class DirectoryRoutes {
         if (password.isEmpty() && directory.lacksPassword(settings)) {
             throw ProblemException.about("bindPassword", ProblemText.FIELD_REQUIRED, "bindPassword");
         }
+        Caller caller = Doorkeeper.caller(context).orElseThrow();
+        lastWayIn.requireWithGroups(caller, Source.DIRECTORY, settings.roles());
         try {
-            directory
-                    .set(Doorkeeper.caller(context).orElseThrow(), settings, password)
-                    .ifPresent(raised);
+            directory.set(caller, settings, password).ifPresent(raised);
         } catch (UnusableException wrong) {
             throw ProblemException.of(AccessProblem.DIRECTORY_UNUSABLE, String.valueOf(wrong.getMessage()));
         }
@@ -114,6 +118,7 @@ public final class DirectoryRoutes {
     }
 
     private void remove(Context context) throws DeposedException {
+        lastWayIn.requireWithGroups(Doorkeeper.caller(context).orElseThrow(), Source.DIRECTORY, List.of());
         directory.remove();
         context.status(204);
     }

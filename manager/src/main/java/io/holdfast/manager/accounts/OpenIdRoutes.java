@@ -2,8 +2,10 @@ package io.holdfast.manager.accounts;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.Alarm;
+import io.holdfast.manager.access.Caller;
 import io.holdfast.manager.access.OpenIdSettings;
 import io.holdfast.manager.access.OpenIdSignIn;
+import io.holdfast.manager.access.Source;
 import io.holdfast.manager.access.UnusableException;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Doorkeeper;
@@ -26,11 +28,13 @@ public final class OpenIdRoutes {
     private static final String COOKIE = "holdfast-journey";
 
     private final GrantWords words;
+    private final LastWayIn lastWayIn;
     private final OpenIdSignIn provider;
     private final Consumer<Alarm> raised;
 
     /** @param raised is told of a new alarm */
-    public OpenIdRoutes(GrantWords words, OpenIdSignIn provider, Consumer<Alarm> raised) {
+    OpenIdRoutes(GrantWords words, OpenIdSignIn provider, LastWayIn lastWayIn, Consumer<Alarm> raised) {
+        this.lastWayIn = lastWayIn;
         this.words = words;
         this.raised = raised;
         this.provider = provider;
@@ -75,9 +79,10 @@ public final class OpenIdRoutes {
                 DirectoryRoutes.roles(words, fields));
         String secret = fields.text("clientSecret", "");
         fields.end();
+        Caller caller = Doorkeeper.caller(context).orElseThrow();
+        lastWayIn.requireWithGroups(caller, Source.OPENID, settings.roles());
         try {
-            provider.set(Doorkeeper.caller(context).orElseThrow(), settings, secret)
-                    .ifPresent(raised);
+            provider.set(caller, settings, secret).ifPresent(raised);
         } catch (UnusableException wrong) {
             throw ProblemException.of(AccessProblem.PROVIDER_UNUSABLE, String.valueOf(wrong.getMessage()));
         }
@@ -85,6 +90,7 @@ public final class OpenIdRoutes {
     }
 
     private void remove(Context context) throws DeposedException {
+        lastWayIn.requireWithGroups(Doorkeeper.caller(context).orElseThrow(), Source.OPENID, List.of());
         provider.remove();
         context.status(204);
     }

@@ -176,7 +176,7 @@ public final class Doorkeeper {
             return;
         }
         AuditTrail.Deed cause = deed(context, "DELETE /tokens/{token}", context.statusCode(), "");
-        String above = cause.path().substring(0, cause.path().lastIndexOf("/accounts/"));
+        String above = cause.path().replaceFirst("/(accounts|tokens)/[^/]+/?$", "");
         for (String name : names) {
             audit.keep(
                     new AuditTrail.Deed(
@@ -265,8 +265,14 @@ public final class Doorkeeper {
         return ProblemException.of(why, context.method().toString(), context.path(), role, name(context));
     }
 
-    private static ProblemException refusal(Context context) {
-        return ProblemException.of(key(context) == null ? AccessProblem.SIGN_IN_FIRST : AccessProblem.SESSION_ENDED);
+    private ProblemException refusal(Context context) {
+        String key = key(context);
+        if (key == null) {
+            return ProblemException.of(AccessProblem.SIGN_IN_FIRST);
+        }
+        return signIn.unexpiredToken(key)
+                .map(token -> ProblemException.of(AccessProblem.TOKEN_WITHOUT_ROLES, token.name(), token.by()))
+                .orElseGet(() -> ProblemException.of(AccessProblem.SESSION_ENDED));
     }
 
     private Optional<Caller> find(Context context) {

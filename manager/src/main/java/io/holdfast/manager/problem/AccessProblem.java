@@ -4,6 +4,7 @@ package io.holdfast.manager.problem;
 public enum AccessProblem implements ProblemKind {
     SIGN_IN_FIRST(401),
     SESSION_ENDED(401),
+    TOKEN_WITHOUT_ROLES(401),
     CLOCKS_APART(401),
     SIGN_IN_REFUSED(401),
     PASSKEY_REFUSED(401),
@@ -35,6 +36,7 @@ public enum AccessProblem implements ProblemKind {
     ROOT_ALONE(409),
     OWN_SECOND_FACTOR(403),
     OWN_ROLES(403),
+    LAST_WAY_IN(409),
     NO_OWN_PASSWORD(409),
     PASSWORD_WRONG(422),
     PASSWORD_OR_CODE_WRONG(422),

@@ -130,10 +130,14 @@ public final class ScreenRoutes {
             if (ticket.allowed().getAsBoolean()) {
                 watch(viewer, ticket);
             } else {
-                viewer.closeSession(NOT_ALLOWED, "the session or the role has ended");
-                ticket.session().close();
+                refuse(viewer, ticket);
             }
         });
+    }
+
+    private static void refuse(WsContext viewer, Ticket ticket) {
+        viewer.closeSession(NOT_ALLOWED, "the session or the role has ended");
+        ticket.session().close();
     }
 
     private String ticket(HostSessions.Session session, BooleanSupplier allowed) {
@@ -155,6 +159,10 @@ public final class ScreenRoutes {
             Ticket ticket = tickets.remove(viewer.pathParam("ticket"));
             if (ticket == null) {
                 viewer.closeSession(NO_TICKET, "no such ticket: ask for a new one");
+                return;
+            }
+            if (!ticket.allowed().getAsBoolean()) {
+                refuse(viewer, ticket);
                 return;
             }
             viewer.attribute(SESSION, ticket.session());
