@@ -279,6 +279,39 @@ class SecondLegTest {
         PatienceTest.unharmed(nfs);
     }
 
+    @Test
+    void aDeadDatastoreDoesNotKeepTheGraceOfAnotherOne() {
+        World nfs = onNfs();
+        nfs.addSecondDatastore();
+        nfs.run(20_000);
+        nfs.hosts.values().forEach(each -> each.secondLostNanos = nfs.nanos);
+        nfs.run(20_000);
+        VmId there = nfs.on(1).getFirst();
+        nfs.at(1).unboundedWrites = false;
+        nfs.run(80_000);
+
+        nfs.at(1).bmcDead = true;
+        nfs.at(1).powerOff();
+
+        assertThat(nfs.until(60_000, () -> nfs.state.placements().get(there).run() == 2))
+                .isLessThan(12_000L);
+    }
+
+    @Test
+    void aNewLeaderKeepsTheGuestOfASilentHostThatMayHaveBegunToPark() {
+        World nfs = onNfs();
+        VmId there = nfs.on(1).getFirst();
+        nfs.request(new Request.ChangeVm(nfs.state.vms().get(there).withPriority(RestartPriority.NEVER)));
+        nfs.at(1).unboundedWrites = false;
+        nfs.run(10_000);
+        nfs.at(1).managementCut = true;
+        nfs.restartManager();
+
+        PatienceTest.pause(nfs, 90_000, nfs.at(1));
+
+        PatienceTest.unharmed(nfs);
+    }
+
     private static long failoverAfterParkingFor(int millis) {
         World nfs = onNfs();
         nfs.run(60_000);

@@ -96,11 +96,23 @@ public final class Grants {
             turn.leases = turn.leases.withGrace(host.value(), turn.nanos());
             return true;
         }
-        return facts.graced()
-                && (!report.leases().stream().allMatch(LeaseStatus::renews)
-                        || turn.now.millisSince(turn.leases.gracedNanos(host.value()))
-                                <= graceMillis(turn, host)
-                                        + LeaseInForce.of(turn, host).expiryMillis());
+        if (!facts.graced()) {
+            return false;
+        }
+        long sinceMillis = turn.now.millisSince(turn.leases.gracedNanos(host.value()));
+        if (deniesParking(report) || sinceMillis <= graceMillis(turn, host) + LeaseInForce.of(turn, host).expiryMillis()) {
+            return true;
+        }
+        // The end of the grace counts as a grant for each lease, also for one that is not renewed. Otherwise a read
+        // that was made while the grace still held could prove an expiry without it.
+        for (LeaseStatus lease : report.leases()) {
+            turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos());
+        }
+        return false;
+    }
+
+    private static boolean deniesParking(Report report) {
+        return report.leases().stream().anyMatch(lease -> lease.legs().unboundedWrites());
     }
 
     /** On this host, the loss of any of its leases ends this VM's guest. */
@@ -111,13 +123,14 @@ public final class Grants {
                         .anyMatch(each -> onNetworkFileSystem(turn, host, each) && !parksThere(turn, host, each));
     }
 
-    /** By its latest report. A stored grace outlasts the time in which the host could not park, so it can't tell. */
+    /**
+     * It parks there, or may. Only its own report can deny that: a stored grace outlasts the time in which the host
+     * could not park.
+     */
     private static boolean parksThere(StepDraft turn, HostId host, DatastoreId id) {
         HostHealth health = turn.health(host);
-        return health.report() instanceof Report report
-                && health.lease(id) instanceof LeaseStatus lease
-                && lease.legs().two()
-                && report.leases().stream().noneMatch(each -> each.legs().unboundedWrites());
+        return !(health.report() instanceof Report report)
+                || (health.lease(id) instanceof LeaseStatus lease && lease.legs().two() && !deniesParking(report));
     }
 
     /** Their leases, but for those on a network file system, which always have the grace. */
