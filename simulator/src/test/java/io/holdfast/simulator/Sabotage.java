@@ -135,6 +135,7 @@ enum Sabotage {
     STRICT_GROUP_WAITS_FOR_A_MEMBER_THAT_IS_NEVER_RESTARTED(cut("RestartPlanning.problem", "tied", false)),
     ONE_RENEWED_LEASE_KEEPS_A_PARKED_GUEST(cut("HostVerdicts", "affectWithoutStorage", null)),
     STALLS_DO_NOT_ADD_UP(cut("FlappingStorage", "mostOf", false)),
+    HOST_THAT_DIES_IN_ITS_REBOOT_IS_WAITED_FOR_FOR_EVER(cut("HostMaintenance", "anotherHostIsUp", false)),
 
     // Rules that spare guests. These come last.
     FORCE_SPARES_NO_NEIGHBOUR(cut("PowerFencing.use", "containsAll", true)),

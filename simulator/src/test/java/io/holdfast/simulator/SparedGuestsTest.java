@@ -425,6 +425,22 @@ class SparedGuestsTest {
         plays("--seeds", "1", "--from", "7300001787", "--schedule", schedule, "--hosts", "6", "--vms", "10");
     }
 
+    @Test
+    void vmsOfAHostThatDiesInItsRebootWaitForItsBoot() {
+        harmless(
+                500000201,
+                "719686/hosts-apart@221673+21668:1.0,business-cut@226439+18478:2.1,operator-reboots@256977+48091:0.0,"
+                        + "manager-stops-before-sending@257924+11570:0.1,host-replaced@327522+55120:0.1");
+    }
+
+    @Test
+    void heldRoomYieldsToAHigherPriorityWhoseHostHasJustLostItsPower() {
+        harmless(
+                510002623,
+                "627628/storage-unplugged@306972+29944:2.0,management-cut-out@308062+40250:1.0,"
+                        + "power-off@320878+53162:1.1");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

@@ -65,6 +65,8 @@ final class Traps {
             case ONE_RENEWED_LEASE_KEEPS_A_PARKED_GUEST ->
                 faults("management-cut@20000+110000:0.0,storage-cut@20000+110000:0.0");
             case STALLS_DO_NOT_ADD_UP -> Schedule.parse("400000/links-flap@40000+350000:0.1");
+            case HOST_THAT_DIES_IN_ITS_REBOOT_IS_WAITED_FOR_FOR_EVER ->
+                Schedule.parse("900000/operator-reboots@40000+10000:0.0,power-cut@48000+800000:0.0");
             case LIFE_THAT_WAS_SEEN_IS_FORGOTTEN -> faults("both-networks-cut@40000+40000:0.0,bmc-busy@60000+5000:0.0");
             case FENCED_HOST_STAYS_OFF -> faults(HASTY, "host-frozen@40000+20000:0.0");
             case EXPIRY_GOES_ROUND_THE_GATE, EVERY_END_COUNTS_AS_ASKED_FOR, HOST_WITHOUT_GRANTS_IS_NOT_KNOWN_TO_PARK ->

@@ -157,6 +157,7 @@ public enum Message implements Wording {
     DRILL_CUTS_POWER,
     MOVE_COLD,
     HOST_SHUTDOWN,
+    HOST_NOT_AWAITED(WARNING),
     MOVE_PARKED,
     MOVE_NO_PROGRESS,
     MOVE_TARGET_NO_STORAGE,

@@ -333,11 +333,20 @@ public final class NoHarm implements Invariant {
                 Math.max(requestedAt, lostGuestAt.getOrDefault(debt.host().id, Long.MIN_VALUE)) >= debt.decided();
         for (SimHost other : world.hosts()) {
             overtaken |= other != debt.host()
-                    && (debt.chosen().contains(other.id) ? world.troubles.until(other) : world.troubles.since(other))
-                            >= debt.decided() - world.profile().lossNanos();
+                    && latestNews(world, debt, other) >= debt.decided() - world.profile().lossNanos();
         }
         if (!overtaken) {
             throw violated(debt.how() + ", and " + what);
         }
+    }
+
+    /**
+     * When something last happened to this host that the decision would have had to allow for. A host that is in
+     * trouble already can fail further, and only then do its guests need room.
+     */
+    private long latestNews(World world, Debt debt, SimHost host) {
+        return debt.chosen().contains(host.id)
+                ? world.troubles.until(host)
+                : Math.max(world.troubles.since(host), lostGuestAt.getOrDefault(host.id, Long.MIN_VALUE));
     }
 }

@@ -33,7 +33,11 @@ public final class RestartsWhileFaultLasts implements Invariant {
     /** A guest that has worked for so long is well again. */
     private static final int WELL_SECONDS = 6;
 
+    /** A VM that was stopped for an announced shutdown or reboot waits so long for its host. */
+    private static final int BOOT_SECONDS = 600;
+
     private static final class Downtime {
+        int awaitedHost;
         int unbroken;
         int total;
         int working;
@@ -72,9 +76,12 @@ public final class RestartsWhileFaultLasts implements Invariant {
             } else if (couldRestart(world, stored, vm)) {
                 Downtime down = downtimes.computeIfAbsent(vm.id(), _ -> new Downtime());
                 down.working = 0;
+                if (awaitsHost(stored, vm.id()) && ++down.awaitedHost <= BOOT_SECONDS) {
+                    continue;
+                }
                 down.unbroken = awaitsWake(world, vm.id()) ? 0 : down.unbroken;
                 if (++down.total > MOSTLY_DOWN_SECONDS || ++down.unbroken > DOWN_SECONDS) {
-                    throw violated(vm.id() + " has been down for " + down.total + " s beside a host that could run it: "
+                    throw violated(vm.id() + " has been down for " + (down.total + Math.min(down.awaitedHost, BOOT_SECONDS)) + " s beside a host that could run it: "
                             + stored.recoveries().get(vm.id()));
                 }
             } else {
@@ -88,6 +95,10 @@ public final class RestartsWhileFaultLasts implements Invariant {
                 world,
                 vm,
                 (process, host) -> process.worksOn(host) && host.keeper().reaches(process));
+    }
+
+    private static boolean awaitsHost(StoredState stored, VmId vm) {
+        return stored.hostWork().values().stream().anyMatch(work -> work.frozen().contains(vm));
     }
 
     /** Its storage is back, so the fault has a break. */

@@ -30,12 +30,17 @@ import io.holdfast.core.text.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import io.holdfast.core.recovery.Stage;
+import io.holdfast.core.decision.placement.HostCapacity;
 
 /**
  * Maintenance, and orderly shutdown and reboot of hosts: what becomes of their VMs, and how those come back. Moving
  * them is {@link MigrationPlanning}'.
  */
 public final class HostMaintenance {
+    /** A large server needs several minutes to test its memory and boot. */
+    private static final long BOOT_ALLOWANCE_MILLIS = 600_000;
+
     private HostMaintenance() {}
 
     /** The operator's wish for a host has changed. Enabling it ends any work on it. */
@@ -220,6 +225,57 @@ public final class HostMaintenance {
                 && !work.frozen().contains(vm.id())
                 && !turn.recoveries.containsKey(vm.id())
                 && new LiveTargets(turn).whyNever(vm, work.host()) != null;
+    }
+
+    /**
+     * Frozen VMs that their host has not brought back may start on any host. The work itself goes on, so a host that is
+     * still to go down takes no VMs.
+     */
+    static void stopWaiting(StepDraft turn) {
+        if (turn.haPaused()) {
+            return;
+        }
+        for (HostWork work : turn.hostWork().values()) {
+            List<Recovery> overdue = work.frozen().stream()
+                    .map(turn.recoveries::get)
+                    .filter(recovery -> recovery != null && waitsInVain(turn, recovery, work.host()))
+                    .toList();
+            if (overdue.isEmpty() || !anotherHostIsUp(turn, work.host())) {
+                continue;
+            }
+            HostWork left = work;
+            for (Recovery recovery : overdue) {
+                VmId id = recovery.vm();
+                left = left.settled(id);
+                if (turn.live(id) != null) {
+                    // Should its host answer again, the guest still has to shut down.
+                    turn.put(recovery.leave());
+                }
+                turn.tell(
+                        Message.HOST_NOT_AWAITED,
+                        About.of(work.host(), id).in(recovery.failover()),
+                        turn.name(id),
+                        turn.name(work.host()));
+            }
+            turn.put(left);
+            turn.planDue = true;
+        }
+    }
+
+    /** The time counts from the stored beginning of the stage, so it runs on under a new leader. */
+    private static boolean waitsInVain(StepDraft turn, Recovery recovery, HostId host) {
+        boolean waits = recovery.stage() == Stage.WAITING || recovery.stage() == Stage.ISOLATING;
+        return waits
+                && (recovery.failedHosts().contains(host)
+                        || turn.wall() - recovery.sinceWallMillis() > BOOT_ALLOWANCE_MILLIS);
+    }
+
+    /** After the shutdown of a whole cluster, the first host that is back is not to get the VMs of all others. */
+    private static boolean anotherHostIsUp(StepDraft turn, HostId awaited) {
+        return turn.hosts().values().stream()
+                .filter(host -> !host.id().equals(awaited) && HostCapacity.whyNotEligible(turn, host) == null)
+                .map(host -> turn.cameBack.get(host.id()))
+                .anyMatch(backNanos -> backNanos == null || turn.now.millisSince(backNanos) > BOOT_ALLOWANCE_MILLIS);
     }
 
     /** Entries of VMs that are not to come back or never left, and works that are done, go. */

@@ -73,6 +73,7 @@ public final class MigrationPlanning {
             return;
         }
         turn.movesPlannedNanos = turn.nanos();
+        HostMaintenance.stopWaiting(turn);
         HostMaintenance.tidy(turn);
         TreeMap<VmId, Move> wanted = merge(turn, MigrationReasons.collect(turn));
         forgetReturns(turn);
