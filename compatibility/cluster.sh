@@ -110,10 +110,7 @@ back_up_manager() {
 }
 
 record_cluster() {
-  start_lab up --hosts 3 --vms 2 --profile standard
-  HOLDFAST_SERVER=$(grep -m 1 '^Console' "$work/lab.log" | grep -oE 'https?://[0-9.:]+')
-  HOLDFAST_TOKEN=$(cat "$folder/root.key")
-  export HOLDFAST_SERVER HOLDFAST_TOKEN
+  start_cluster --hosts 3 --vms 2 --profile standard
   mkdir "$folder/vault"
   boot_sector >"$folder/vault/db1.img"
   truncate -s 8M "$folder/vault/db1.img"

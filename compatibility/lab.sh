@@ -23,6 +23,14 @@ start_lab() {
   until_true grep -qs '^End ' "$work/lab.log"
 }
 
+# start_cluster OPTIONS: those of "lab up". Later commands go to its manager.
+start_cluster() {
+  start_lab up "$@"
+  HOLDFAST_SERVER=$(grep -m 1 '^Console' "$work/lab.log" | grep -oE 'https?://[0-9.:]+')
+  HOLDFAST_TOKEN=$(cat "$folder/root.key")
+  export HOLDFAST_SERVER HOLDFAST_TOKEN
+}
+
 get() { curl -ks --noproxy '*' -H "Authorization: Bearer $HOLDFAST_TOKEN" "$HOLDFAST_SERVER/api/v1$1" "${@:2}"; }
 # holds PATH CONDITION: in the language of jq.
 holds() { [ "$(get "$1" | jq "$2")" = true ]; }

@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
 # record.sh CHECKOUT FOLDER [PART]: lets the release in CHECKOUT live through the stories in its own labs, and keeps in FOLDER what it wrote and said.
-# PART is cluster, sites or interfaces; default: all. A part that fails keeps nothing, and can be repeated alone.
-# Needs root, jq, sqlite3, the JDK in JAVA_HOME, and "./holdfast package --archive-only" in CHECKOUT. All keys are the labs' own. docs/development/releases.md says what the files are.
+# PART is cluster, setup, sites, link or interfaces; default: all. A part that fails keeps nothing, and can be repeated alone.
+# Needs root, jq, sqlite3, PyKMIP, the JDK in JAVA_HOME, and "./holdfast package --archive-only" in CHECKOUT. All keys are the labs' own. docs/development/releases.md says what the files are.
 set -euo pipefail
 shopt -s nullglob
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 case $#:${3:-} in
   2:)
-    for part in interfaces cluster sites; do "$here/record.sh" "$1" "$2" $part; done
+    for part in interfaces cluster setup sites link; do "$here/record.sh" "$1" "$2" $part; done
     exit
     ;;
   3:interfaces) result=VERSION ;;
   3:cluster) result=manager.tar.gz ;;
-  3:sites) result=sites ;;
-  *) echo "usage: record.sh CHECKOUT FOLDER [cluster|sites|interfaces]" >&2 && exit 2 ;;
+  3:setup | 3:sites | 3:link) result=$3 ;;
+  *) echo "usage: record.sh CHECKOUT FOLDER [cluster|setup|sites|link|interfaces]" >&2 && exit 2 ;;
 esac
 release=$(readlink -f "$1") out=$(readlink -m "$2")
 [ ! -e "$out/$result" ] || { echo "$out has the part $3; a release is recorded once" >&2 && exit 2; }
@@ -31,6 +31,10 @@ export HOLDFAST_REPOSITORY_PASSWORD='a made-up password' HOLDFAST_BMC_PASSWORD=m
 . "$here/cluster.sh"
 # shellcheck source=compatibility/sites.sh
 . "$here/sites.sh"
+# shellcheck source=compatibility/setup.sh
+. "$here/setup.sh"
+# shellcheck source=compatibility/link.sh
+. "$here/link.sh"
 
 record_interfaces() {
   local jars

@@ -66,17 +66,18 @@ keep_messages() {
     '{question: $question, hello: $hello.sealed, word: $word.sealed}' | gzip -9n >"$kept/sites/$1/messages.json.gz"
 }
 
+# keep_site SITE PART
 keep_site() {
   local manager
   at "$1"
-  read_all "$here/site-questions.txt" >"$kept/sites/$1/answers.tsv.gz"
+  read_all "$here/site-questions.txt" >"$kept/$2/$1/answers.tsv.gz"
   manager=$(manager_of "$1")
   kill -STOP "$manager"
   cp -a "$folder/management/$1/state" "$work/$1"
   kill -CONT "$manager"
   # The log is ten times as large as its database.
   sqlite3 "$work/$1/holdfast.db" 'pragma wal_checkpoint(truncate)' >/dev/null
-  pack "sites/$1/manager" "$work/$1" holdfast.db pki root.key
+  pack "$2/$1/manager" "$work/$1" holdfast.db pki root.key
 }
 
 record_sites() {
@@ -92,7 +93,7 @@ record_sites() {
   at west
   run_plan failover payroll
   for site in east west; do keep_messages $site; done
-  for site in east west; do keep_site $site; done
+  for site in east west; do keep_site $site sites; done
   pack sites/witness "$work/witness" state code
   (cd "/proc/$(agent_of host3)/root/run/lab/mounts/west" && pack sites/replica . ledger-*)
 }

@@ -25,7 +25,12 @@ record Release(Path folder) {
 
     /** What one of its two sites has written and said. */
     Release site(String name) {
-        return new Release(folder.resolve("sites").resolve(name));
+        return part("sites/" + name);
+    }
+
+    /** One of its parts that has a folder. */
+    Release part(String path) {
+        return new Release(folder.resolve(path));
     }
 
     String text(String file) throws IOException {

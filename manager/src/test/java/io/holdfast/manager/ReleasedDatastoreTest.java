@@ -103,13 +103,18 @@ class ReleasedDatastoreTest {
     }
 
     private void assertDecrypts(DataKeys keys, Vm vm) throws Exception {
+        assertDecrypts(keys, vm, directory);
+    }
+
+    /** The guest has filled the first 4 KiB of its disk with 68. */
+    static void assertDecrypts(DataKeys keys, Vm vm, Path datastore) throws Exception {
         String passphrase = HexFormat.of().formatHex(keys.find(vm.keyId()).orElseThrow());
         assertThat(Release.output(
                         "qemu-io",
                         "--object=secret,id=key,data=" + passphrase,
                         "--cmd=read -P 68 0 4k",
                         "--image-opts",
-                        "driver=qcow2,encrypt.key-secret=key,file.filename=" + file(vm)))
+                        "driver=qcow2,encrypt.key-secret=key,file.filename=" + datastore.resolve(vm.disks().getFirst().volume())))
                 .startsWith("read 4096/4096");
     }
 

@@ -90,7 +90,7 @@ class ReleasedSitesTest {
         assertThat(now.getNonce()).isEqualTo(then.getNonce());
         assertThat(now.getFormat()).isEqualTo(then.getFormat());
         if (!asker.pin().isEmpty()) {
-            // From 0.4.0 on, this answer only opens a TLS session.
+            // From 0.4.0 on, this answer only opens a TLS session. ReleasedLinkTest has what follows.
             assertThat(now.getTlsKey()).isEqualTo(then.getTlsKey()).isEqualTo(asker.pin());
             assertThat(now.getTlsSession()).isNotEmpty();
             return;
@@ -102,7 +102,7 @@ class ReleasedSitesTest {
         assertThat(homes(now)).hasSize(3).isEqualTo(homes(then));
     }
 
-    private static List<List<Object>> homes(SiteWord word) {
+    static List<List<Object>> homes(SiteWord word) {
         return word.getPlansList().stream()
                 .map(plan -> List.<Object>of(
                         plan.getId(),

@@ -116,7 +116,7 @@ class ReleasedReplicaTest {
         JournalRecord record = open(archive);
         long nextWeek = record.getCutWallMillis() + Duration.ofDays(7).toMillis();
 
-        new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> nextWeek)
+        new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), TestClocks.steady(() -> nextWeek))
                 .keep(Receiving.newBuilder()
                         .setKeepEverySeconds(3600)
                         .setKeep(1)
@@ -162,7 +162,7 @@ class ReleasedReplicaTest {
                 .setSettle(true)
                 .setPoint(point)
                 .build();
-        return new Replica(disks, work, () -> 0).settle(work);
+        return new Replica(disks, work, TestClocks.steady(() -> 0)).settle(work);
     }
 
     private void assertBlocks(int first, int second) {
@@ -182,7 +182,7 @@ class ReleasedReplicaTest {
         JournalRecord record = open(archive);
         disks.journalBytes = 2L << 30;
         JournalRecord grown =
-                new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> 0).record();
+                new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), TestClocks.steady(() -> 0)).record();
         assertThat(grown.getDisksList()).isEqualTo(record.getDisksList());
         assertThat(settle(record.getKept(0).getPoint().getId())).contains(" history/");
         assertBlocks(17, 17);

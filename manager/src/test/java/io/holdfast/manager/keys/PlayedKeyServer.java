@@ -13,7 +13,9 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.InstantSource;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLServerSocket;
@@ -55,18 +57,37 @@ public final class PlayedKeyServer implements AutoCloseable {
     /** Servers of one directory have one authority. The name and the clock are those of this one's certificate. */
     public PlayedKeyServer(Path directory, String name, InstantSource clock)
             throws IOException, GeneralSecurityException {
-        this.directory = Files.createDirectories(directory.resolve("kmip"));
-        CertificateAuthority authority =
-                CertificateAuthority.openOrCreate(this.directory.resolve("pki"), InstantSource.system());
-        IssuedCertificate own = CertificateAuthority.openOrCreate(this.directory.resolve("pki"), clock)
-                .issueForManager(List.of(name));
+        this(directory.resolve("kmip"), certify(directory.resolve("kmip"), name, clock));
+    }
+
+    /** Stands in for the PyKMIP of {@code compatibility/setup.sh}, with its certificate, its keys and their numbers. */
+    public static PlayedKeyServer recorded(Path folder, String credential) throws IOException, GeneralSecurityException {
+        PlayedKeyServer server = new PlayedKeyServer(
+                folder,
+                PemKeyStore.of(Files.readString(folder.resolve("server.crt")), Files.readString(folder.resolve("server.key"))));
+        server.credential = credential;
+        // PyKMIP counts from 1.
+        server.keys.add(Wrapping.random());
+        Files.readAllLines(folder.resolve("keys.txt"))
+                .forEach(line -> server.keys.add(HexFormat.of().parseHex(line.substring(line.indexOf('|') + 1))));
+        return server;
+    }
+
+    /** Writes the client's files, and gives the server's certificate. */
+    private static KeyStore certify(Path folder, String name, InstantSource clock) throws IOException, GeneralSecurityException {
+        Path pki = Files.createDirectories(folder).resolve("pki");
+        CertificateAuthority authority = CertificateAuthority.openOrCreate(pki, InstantSource.system());
+        IssuedCertificate own = CertificateAuthority.openOrCreate(pki, clock).issueForManager(List.of(name));
         IssuedCertificate client = authority.issueForHost("client");
-        Files.writeString(ca(), authority.authorityPem());
-        Files.writeString(certificate(), client.certificate());
-        Files.writeString(key(), client.key());
-        listener = (SSLServerSocket) SystemTrust.context(
-                        PemKeyStore.certificates(authority.authorityPem()),
-                        PemKeyStore.of(own.certificate(), own.key()))
+        Files.writeString(folder.resolve("ca.crt"), authority.authorityPem());
+        Files.writeString(folder.resolve("client.crt"), client.certificate());
+        Files.writeString(folder.resolve("client.key"), client.key());
+        return PemKeyStore.of(own.certificate(), own.key());
+    }
+
+    private PlayedKeyServer(Path folder, KeyStore own) throws IOException, GeneralSecurityException {
+        directory = folder;
+        listener = (SSLServerSocket) SystemTrust.context(PemKeyStore.certificates(Files.readString(ca())), own)
                 .getServerSocketFactory()
                 .createServerSocket(0, 10, InetAddress.getLoopbackAddress());
         listener.setNeedClientAuth(true);

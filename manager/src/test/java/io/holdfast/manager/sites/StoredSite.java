@@ -6,6 +6,8 @@ import com.google.protobuf.MessageLite;
 import io.holdfast.manager.backups.VmDefinition;
 import io.holdfast.manager.sites.peers.Pairing;
 import io.holdfast.manager.sites.peers.PeerSite;
+import io.holdfast.manager.sites.tls.TlsKey;
+import io.holdfast.manager.sites.tls.TlsSession;
 import io.holdfast.manager.store.Ledger;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.protocol.peersite.Definition;
@@ -18,6 +20,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** For tests outside this package: reads a site's records, and the messages of its only peer. */
 public record StoredSite(Ledger ledger, SecretBox box) {
@@ -42,9 +45,27 @@ public record StoredSite(Ledger ledger, SecretBox box) {
 
     /** The path by which 0.3.0 asks. */
     public String sealedQuestion() {
-        String sealed = seal("question", SiteQuestion.newBuilder().setNonce("1").build());
-        return "/site-link?pairing=" + peer().pairing().id() + "&question="
-                + URLEncoder.encode(sealed, StandardCharsets.UTF_8);
+        return path("question", seal("question", SiteQuestion.newBuilder().setNonce("1").build()));
+    }
+
+    private String path(String parameter, String value) {
+        return "/site-link?pairing=" + peer().pairing().id() + "&" + parameter + "="
+                + URLEncoder.encode(value, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Asks as 0.4.0 does.
+     *
+     * @param get gives the field {@code sealed} of the peer's answer to a path
+     */
+    public SiteWord askInTls(SiteQuestion question, UnaryOperator<String> get) throws IOException {
+        TlsKey own = peer().pairing().tlsKey(box);
+        SiteQuestion opening = SiteQuestion.newBuilder().setNonce(question.getNonce()).setTlsKey(own.pin()).build();
+        String session = "&session=" + word(get.apply(path("question", seal("question", opening)))).getTlsSession();
+        TlsSession tls = TlsSession.client(own, pin());
+        byte[] _ = tls.read(Pairing.bytes(get.apply(path("tls", Pairing.text(tls.records())) + session)));
+        tls.write(question.toByteArray());
+        return SiteWord.parseFrom(tls.read(Pairing.bytes(get.apply(path("tls", Pairing.text(tls.records())) + session))));
     }
 
     /** What 0.3.0 answers while it has no plans. */
