@@ -158,7 +158,7 @@ export const sitesEn = {
   keepMinutes: "Keep all points (minutes)",
   budget: "History budget of each replica (GiB)",
   budgetHint:
-    "Empty: the size of its disks, and 64 GiB at least. At the budget, replication stops and the points stay.",
+    "Empty: the size of its disks, and 64 GiB at least. At the budget, old points are thinned. A flood of writes stops replication instead.",
   historySize: "History / budget",
   seed: "Seed from a backup",
   seedMeans: "A backup of the original is restored into this replica. The first copy then sends only what differs.",
@@ -367,7 +367,7 @@ export const sitesZh: typeof sitesEn = {
   keepHours: "每小时恢复点保留（小时）",
   keepMinutes: "全部恢复点保留（分钟）",
   budget: "每个容灾副本的历史数据上限（GiB）",
-  budgetHint: "留空表示其磁盘的大小，至少 64 GiB。达到上限后复制停止，已有恢复点保留。",
+  budgetHint: "留空表示其磁盘的大小，至少 64 GiB。达到上限后会精简旧恢复点；遇到突发的大量写入则停止复制。",
   historySize: "历史数据 / 上限",
   seed: "用备份初始化",
   seedMeans: "将原虚拟机的备份恢复到此容灾副本中，首次复制只需发送有差异的数据。",

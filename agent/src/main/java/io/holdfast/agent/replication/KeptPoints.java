@@ -220,6 +220,11 @@ final class KeptPoints {
                 .toList();
     }
 
+    /** How far back the ordered points reach, while one arrives in each span. */
+    static long longestMillis(Receiving order) {
+        return order.getKeepEverySeconds() * 1000L * Math.max(order.getKeep(), order.getKeepDays() * SPANS_PER_DAY);
+    }
+
     private boolean due(Receiving order, long wallMillis) {
         long span = order.getKeepEverySeconds() * 1000L;
         String newest = journal.record().getPoint().getId();

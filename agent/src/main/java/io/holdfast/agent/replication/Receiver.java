@@ -19,6 +19,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A run of ReceiveReplica. Its own thread keeps points, and the thread of the latest sender's line writes. */
@@ -35,8 +36,8 @@ final class Receiver {
     private final Semaphore wake = new Semaphore(0);
     /** Fair, so that a drill gets its point between two batches. */
     private final ReentrantLock turn = new ReentrantLock(true);
-    /** A step of the wall clock must not make a point younger. */
-    private final long clockOffsetMillis = System.currentTimeMillis() - Waits.nowMillis();
+
+    private final ReplicaClock clock = new ReplicaClock(System::currentTimeMillis, Waits::nowMillis);
 
     private volatile @Nullable Replica replica;
     private volatile @Nullable SiteLine sender;
@@ -62,7 +63,7 @@ final class Receiver {
             // The next agent then reports the end at once, and does not wait for libvirt to start something.
             parts.journal().enter(run.vmId(), run.run(), RunJournal.Phase.RUNNING);
             disks.open();
-            Replica opened = new Replica(disks, asked.getWork(), () -> clockOffsetMillis + Waits.nowMillis());
+            Replica opened = new Replica(disks, asked.getWork(), clock);
             try {
                 if (asked.getWork().getSettle()) {
                     verdict = new RunEnds.Verdict(EndCause.END_CAUSE_DISKS_DONE, opened.settle(asked.getWork()));
@@ -208,7 +209,7 @@ final class Receiver {
                 status.setHistory(open.history());
             }
             record.getKeptList().forEach(kept -> status.addKept(kept.getPoint()));
-            return status.setProblem(writing.text().isEmpty() ? keeping.text() : writing.text());
+            return status.setProblem(Stream.of(writing.text(), keeping.text(), clock.disagreement()).filter(text -> !text.isEmpty()).findFirst().orElse(""));
         });
     }
 }

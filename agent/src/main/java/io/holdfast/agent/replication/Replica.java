@@ -23,7 +23,6 @@ import io.holdfast.protocol.replica.ReplicaState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -41,26 +40,23 @@ final class Replica implements AutoCloseable {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]{0,128}");
 
     private static final Pattern UNSENT = Pattern.compile("[\\w-]+@\\d{1,18}@[^@]+");
-    /** A sender's time counts only so near to the receiver's. People choose a clean point by its time. */
-    private static final long CLOCK_TOLERANCE_MILLIS = 5000;
 
     private final ReplicaDisks disks;
     private final Journal journal;
     private final UndoLog log;
     private final KeptPoints kept;
     private final Settler settler;
-    private final LongSupplier wallMillis;
+    private final ReplicaClock clock;
     private Offer offer = Offer.getDefaultInstance();
-    private long offeredMillis;
     private @Nullable Opening opening;
     /** Of the opened transfer. */
     private Growth growth;
     /** The room that a transfer has lacked. No round begins without it, so that the sender makes no cuts in vain. */
     private Map<String, Long> lacking = Map.of();
 
-    Replica(ReplicaDisks disks, ReplicaWork work, LongSupplier wallMillis) throws IOException {
+    Replica(ReplicaDisks disks, ReplicaWork work, ReplicaClock clock) throws IOException {
         this.disks = disks;
-        this.wallMillis = wallMillis;
+        this.clock = clock;
         growth = new Growth(disks);
         journal = new Journal(disks);
         log = new UndoLog(disks, journal);
@@ -92,6 +88,7 @@ final class Replica implements AutoCloseable {
         }
         journal.store(next);
         settler.undoBrokenRevert();
+        clock.newestWasCutAt(record().getCutWallMillis());
     }
 
     /**
@@ -118,7 +115,7 @@ final class Replica implements AutoCloseable {
     private JournalRecord.Builder first(ReplicaWork work) {
         JournalRecord.Builder first = JournalRecord.newBuilder().putAllVolumes(disks.volumes());
         if (!work.getBase().isEmpty()) {
-            long now = wallMillis.getAsLong();
+            long now = clock.wallMillis();
             first.setWhole(true).setCutWallMillis(now);
             List<String> words = List.of(work.getBase().split(" ", -1));
             first.getPointBuilder()
@@ -208,7 +205,7 @@ final class Replica implements AutoCloseable {
 
     /** Any thread may ask. */
     long ageMillis() {
-        return record().hasPoint() ? Math.max(0, wallMillis.getAsLong() - record().getCutWallMillis()) : 0;
+        return record().hasPoint() ? clock.ageMillis() : 0;
     }
 
     /** Begins a round, unless its sender is not the latest. */
@@ -229,7 +226,7 @@ final class Replica implements AutoCloseable {
         requireRoom(lacking, false);
         applyPending();
         offer = next;
-        offeredMillis = wallMillis.getAsLong();
+        clock.offered();
         ReplicaState.Builder state = ReplicaState.newBuilder()
                 .setVersion(SiteLine.VERSION)
                 .setVerifies(true)
@@ -431,11 +428,12 @@ final class Replica implements AutoCloseable {
         requireOwnId(told.getId());
         // A point that is acknowledged must be able to start.
         requireRoom(growth.bytes(), false);
+        compareClocks(made);
         JournalRecord.Builder next = fromSender().setWhole(true).clearFellBack();
-        next.setCutWallMillis(cutMillis(made)).clearDisks().addAllDisks(made.getDisksList());
+        next.setCutWallMillis(clock.cutWallMillis(made)).clearDisks().addAllDisks(made.getDisksList());
         next.setPoint(ReplicaPoint.newBuilder()
                 .setId(told.getId())
-                .setCutWallMillis(believedMillis(made))
+                .setCutWallMillis(clock.believedMillis(made))
                 .setDefinition(told.getDefinition())
                 .setHome(offer.getHome())
                 .setRun(offer.getRun())
@@ -455,6 +453,7 @@ final class Replica implements AutoCloseable {
         Journal.requireSpare(next.build());
         opening = null;
         log.store(next);
+        clock.newestWasCutAt(next.getCutWallMillis());
     }
 
     /** Other data under the id of a clean point would start in its place. */
@@ -470,19 +469,18 @@ final class Replica implements AutoCloseable {
                 || !made.getPoint().getId().equals(record().getPoint().getId())) {
             throw new IOException("the replica has another point");
         }
-        JournalRecord.Builder next = record().toBuilder().setCutWallMillis(cutMillis(made));
-        next.getPointBuilder().setCutWallMillis(believedMillis(made));
+        compareClocks(made);
+        JournalRecord.Builder next = record().toBuilder().setCutWallMillis(clock.cutWallMillis(made));
+        next.getPointBuilder().setCutWallMillis(clock.believedMillis(made));
         journal.remember(next);
+        clock.newestWasCutAt(next.getCutWallMillis());
     }
 
-    private long cutMillis(PointMade made) {
-        return offeredMillis + Math.min(wallMillis.getAsLong() - offeredMillis, Math.max(0, made.getAfterMillis()));
-    }
-
-    private long believedMillis(PointMade made) {
-        long own = cutMillis(made);
-        return Math.clamp(
-                made.getPoint().getCutWallMillis(), own - CLOCK_TOLERANCE_MILLIS, own + CLOCK_TOLERANCE_MILLIS);
+    private void compareClocks(PointMade made) throws IOException {
+        if (clock.compare(made, record().getHistory().getNumber() + 1).orElse(null)
+                instanceof ReplicaClock.Correction correction) {
+            log.redate(correction.number(), correction.millis(), clock.believedMillis(made));
+        }
     }
 
     void applyPending() throws IOException {
@@ -504,7 +502,7 @@ final class Replica implements AutoCloseable {
         kept.edit(order.getEdit());
         try {
             applyPending();
-            kept.follow(order, wallMillis.getAsLong());
+            kept.follow(order, clock.steadyMillis());
         } finally {
             // That makes room on a full datastore.
             kept.expire(order);
@@ -512,7 +510,7 @@ final class Replica implements AutoCloseable {
         if (!record().hasHistory()) {
             return false;
         }
-        if (log.compact(1000L * order.getKeepAllSeconds())) {
+        if (log.compact(1000L * order.getKeepAllSeconds()) || log.thin(1000L * order.getKeepAllSeconds(), KeptPoints.longestMillis(order))) {
             return true;
         }
         // The history outlives a failover only with a snapshot.
@@ -526,7 +524,7 @@ final class Replica implements AutoCloseable {
 
     /** See ReplicaWork.settle in replication.proto. Gives the detail of the run's end. */
     String settle(ReplicaWork work) throws IOException {
-        journal.store(atHome(settler.settle(wanted(work), wallMillis.getAsLong()), work));
+        journal.store(atHome(settler.settle(wanted(work)), work));
         return SettleDetail.of(record());
     }
 

@@ -3,6 +3,7 @@ package io.holdfast.agent.replication;
 import io.holdfast.agent.replication.blocks.Journal;
 import io.holdfast.agent.replication.blocks.NoRoom;
 import io.holdfast.agent.replication.blocks.ReplicaDisks;
+import io.holdfast.agent.replication.history.HistoryPoints;
 import io.holdfast.agent.replication.history.UndoLog;
 import io.holdfast.protocol.agent.ReplicaPoint;
 import io.holdfast.protocol.replica.History;
@@ -30,7 +31,7 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
     }
 
     /** Gives the record that is to be stored. */
-    JournalRecord.Builder settle(String wanted, long wallMillis) throws IOException {
+    JournalRecord.Builder settle(String wanted) throws IOException {
         if (record().getHistory().hasSettledOn()) {
             if (wanted.isEmpty() || wanted.equals(record().getHistory().getSettledOn())) {
                 return record().toBuilder();
@@ -41,7 +42,7 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
         kept.dropViews();
         OptionalLong number = KeptPoints.inHistory(record(), wanted);
         JournalRecord.Builder next =
-                number.isPresent() ? byHistory(number.getAsLong(), wallMillis) : bySnapshot(wanted);
+                number.isPresent() ? byHistory(number.getAsLong()) : bySnapshot(wanted);
         if (next.hasHistory()) {
             next.getHistoryBuilder().setSettledOn(wanted);
         }
@@ -50,7 +51,7 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
                 .clearDisks();
     }
 
-    private JournalRecord.Builder byHistory(long number, long wallMillis) throws IOException {
+    private JournalRecord.Builder byHistory(long number) throws IOException {
         try {
             completeNewest(number < newest());
         } catch (NoRoom full) {
@@ -60,7 +61,7 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
             try {
                 // So that people find it in the list.
                 kept.keepNewest();
-                log.goBack(number, wallMillis);
+                log.goBack(number);
                 break;
             } catch (NoRoom full) {
                 // A flood of writes must not stand in the way of the points before it.
@@ -69,9 +70,14 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
             }
         }
         deleteStaleIfItFits();
-        JournalRecord.Builder next = withBase();
-        if (next.hasHistory() && number < newest()) {
-            next.getHistoryBuilder().setMadeWallMillis(NEVER);
+        // Only the record that settles the replica names the copy. Until then a failure leaves the newest point as such.
+        ReplicaPoint point = log.point(number);
+        JournalRecord.Builder next = withBase(point);
+        if (number < newest()) {
+            next.setPoint(point).setCutWallMillis(point.getCutWallMillis());
+            if (next.hasHistory()) {
+                next.setHistory(new HistoryPoints(next.getHistory()).with(point, NEVER));
+            }
         }
         return next;
     }
@@ -88,9 +94,9 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
         }
     }
 
-    /** Takes the snapshot from which the history leads back once the volumes have changed. */
-    private JournalRecord.Builder withBase() throws IOException {
-        ReplicaPoint all = record().getPoint().toBuilder()
+    /** Takes the snapshot from which the history leads back once the volumes have changed. They equal this point. */
+    private JournalRecord.Builder withBase(ReplicaPoint point) throws IOException {
+        ReplicaPoint all = point.toBuilder()
                 .clearDiskIds()
                 .addAllDiskIds(log.status().getDiskIdsList())
                 .build();
@@ -142,7 +148,7 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
         try {
             if (record().hasHistory()) {
                 completeNewest(true);
-                journal.store(withBase());
+                journal.store(withBase(record().getPoint()));
             }
             if (!record().hasHistory()) {
                 pending.apply(true);

@@ -171,7 +171,7 @@ final class SiteLine implements AutoCloseable {
         }
     }
 
-    private void sendPaced(MemorySegment all, Bandwidth bandwidth) throws IOException {
+    void sendPaced(MemorySegment all, Bandwidth bandwidth) throws IOException {
         for (long at = 0; at < all.byteSize(); at += SLICE_BYTES) {
             int length = (int) Math.min(SLICE_BYTES, all.byteSize() - at);
             long wait = bandwidth.waitMillis(length, System.nanoTime());

@@ -64,7 +64,7 @@ class HistoryTest {
     }
 
     private Replica open() throws IOException {
-        return new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> now);
+        return new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), TestClocks.steady(() -> now));
     }
 
     private int newest() {
@@ -127,7 +127,7 @@ class HistoryTest {
                 .setSettle(true)
                 .setPoint(wanted)
                 .build();
-        try (Replica replica = new Replica(disks, work, () -> now + MINUTE)) {
+        try (Replica replica = new Replica(disks, work, TestClocks.steady(() -> now + MINUTE))) {
             return replica.settle(work);
         }
     }
@@ -282,7 +282,7 @@ class HistoryTest {
         assertThat(settle(before(2))).isEqualTo(detail);
         assertThatThrownBy(() -> settle(before(1))).hasMessageContaining("another point");
         assertThatThrownBy(() ->
-                        new Replica(disks, ReplicaWork.newBuilder().setHome(3).build(), () -> now))
+                        new Replica(disks, ReplicaWork.newBuilder().setHome(3).build(), TestClocks.steady(() -> now)))
                 .hasMessageContaining("a guest may have run");
     }
 
@@ -313,7 +313,7 @@ class HistoryTest {
     @Test
     void aFormerPrimaryClaimsNoBaseForAnExcludedDisk() throws IOException {
         Replica replica = new Replica(
-                disks, ReplicaWork.newBuilder().setHome(2).setBase("p0 b").build(), () -> now);
+                disks, ReplicaWork.newBuilder().setHome(2).setBase("p0 b").build(), TestClocks.steady(() -> now));
         assertThat(replica.offered(OFFER).getDisksList())
                 .containsExactly(Round.based("a", List.of("p0")), Round.based("b", List.of()));
     }

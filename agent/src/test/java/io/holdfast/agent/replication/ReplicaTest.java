@@ -191,11 +191,11 @@ class ReplicaTest {
     @Test
     void aBaseCountsOnlyForABlankJournalAndForTheVolumesOfThatTime() throws IOException {
         ReplicaWork based = ReplicaWork.newBuilder().setHome(2).setBase("0").build();
-        Replica replica = new Replica(disks, based, () -> now);
+        Replica replica = new Replica(disks, based, TestClocks.steady(() -> now));
         assertThat(replica.offered(OFFER).getDisksList()).isEqualTo(states("0"));
         send(replica, 1, false);
         disks.names.put("b", "a new volume");
-        ReplicaState state = new Replica(disks, based, () -> now).offered(OFFER);
+        ReplicaState state = new Replica(disks, based, TestClocks.steady(() -> now)).offered(OFFER);
         assertThat(state.getDisksList()).containsExactly(states("1").getFirst());
         assertThat(state.getPoint().getDiskIdsList()).containsExactly("a");
         assertThat(disks.device("b").pages).isEmpty();
@@ -288,7 +288,7 @@ class ReplicaTest {
 
     private Replica open(String plan, long home, boolean settle) throws IOException {
         ReplicaWork.Builder work = ReplicaWork.newBuilder().setPlan(plan).setHome(home);
-        return new Replica(disks, work.setSettle(settle).build(), () -> now);
+        return new Replica(disks, work.setSettle(settle).build(), TestClocks.steady(() -> now));
     }
 
     private Replica withKeptAndPendingPoint() throws IOException {
@@ -300,7 +300,7 @@ class ReplicaTest {
     }
 
     private Replica open() throws IOException {
-        return new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), () -> now);
+        return new Replica(disks, ReplicaWork.newBuilder().setHome(2).build(), TestClocks.steady(() -> now));
     }
 
     private static List<DiskState> states(String... bases) {
@@ -335,7 +335,7 @@ class ReplicaTest {
                 .setPoint(wanted)
                 .build();
         List<String> words =
-                List.of(new Replica(disks, work, () -> now).settle(work).split(" "));
+                List.of(new Replica(disks, work, TestClocks.steady(() -> now)).settle(work).split(" "));
         int point = Integer.parseInt(words.get(1));
         fellBack = words.contains("fell-back");
         for (String disk : disks.names.keySet()) {

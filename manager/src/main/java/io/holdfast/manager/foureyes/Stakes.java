@@ -337,9 +337,8 @@ public final class Stakes {
     }
 
     private @Nullable Stake retention(Context context) {
-        Retention before = retention.get();
-        Retention wanted = before.changedBy(Fields.of(context.body()));
-        return wanted.keepsLessThan(before)
+        Retention wanted = retention.get().changedBy(Fields.of(context.body()));
+        return retention.wouldKeepLess(wanted)
                 ? new Stake(
                         "holdfast replica retention --hours " + wanted.hours() + " --days " + wanted.days()
                                 + " --minutes " + wanted.minutes() + " --budget " + wanted.budgetBytes(),

@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /** Which points a history has. */
 public record HistoryPoints(History history) {
@@ -61,6 +62,12 @@ public record HistoryPoints(History history) {
         return pages(history.getSegmentsList()) * Pages.BYTES;
     }
 
+    /** What the newest point has overwritten, with any points that were merged into the one before it. */
+    long bytesOfLastPoint() {
+        Long before = all().lowerKey(history.getNumber());
+        return before == null ? 0 : (pages(segmentsSince(before)) - pages(segmentsSince(history.getNumber()))) * Pages.BYTES;
+    }
+
     private static long pages(List<History.Segment> segments) {
         return segments.stream().mapToLong(History.Segment::getPages).sum();
     }
@@ -108,6 +115,15 @@ public record HistoryPoints(History history) {
                     .setDefinition(point.getDefinition()));
         }
         return next.build();
+    }
+
+    /** With other times for the points from this one on. */
+    History redated(long number, LongUnaryOperator time) {
+        History.Builder next = history.toBuilder();
+        next.getSegmentsBuilderList().stream()
+                .filter(segment -> segment.getNumber() >= number && segment.getMadeWallMillis() != 0)
+                .forEach(segment -> segment.setMadeWallMillis(time.applyAsLong(segment.getMadeWallMillis())));
+        return next.setMadeWallMillis(time.applyAsLong(history.getMadeWallMillis())).build();
     }
 
     /** With this earlier point as its newest. The segments of the later ones then lead back to it. */

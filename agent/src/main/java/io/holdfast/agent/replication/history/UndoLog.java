@@ -11,11 +11,17 @@ import io.holdfast.protocol.replica.JournalRecord;
 import io.holdfast.protocol.replica.KeptPoint;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the history of one replica. No grain is overwritten before a stored record names its former content, and no
@@ -24,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 public final class UndoLog implements AutoCloseable {
     /** Recent points expire in so many steps, so that an idle replica seldom merges. */
     private static final int EXPIRY_STEPS = 12;
+    /** Thinning keeps one such part of the budget free, so that the next transfers fit. */
+    private static final int BUDGET_PARTS = 16;
+
+    private static final Logger LOG = LoggerFactory.getLogger(UndoLog.class);
 
     private final ReplicaDisks disks;
     private final Journal journal;
@@ -37,6 +47,8 @@ public final class UndoLog implements AutoCloseable {
     private long budgetBytes;
     /** Of the capture that has last exceeded the budget. */
     private long refusedBytes;
+    /** The number of the point that was last given up for room. */
+    private long thinned;
 
     private volatile long peakBytes;
 
@@ -103,7 +115,7 @@ public final class UndoLog implements AutoCloseable {
             throw new NoRoom(
                     "the replica keeps its points, but takes no more: its history has reached the budget of "
                             + (budgetBytes >> 20)
-                            + " MiB; if the VM's writes are legitimate, raise the budget or keep fewer points with holdfast replica retention");
+                            + " MiB, and thinning could cost the last points before a flood of writes; if the VM's writes are legitimate, raise the budget with holdfast replica retention, or delete points");
         }
     }
 
@@ -147,8 +159,7 @@ public final class UndoLog implements AutoCloseable {
      */
     public boolean compact(long recentMillis) throws IOException {
         if (compaction == null) {
-            Optional<Compaction.Choice> choice = Compaction.choose(
-                    journal.record().getHistory().getSegmentsList(), stays(recentMillis), refusedBytes > 0, damaged);
+            Optional<Compaction.Choice> choice = nextCompaction(stays(recentMillis));
             if (choice.isEmpty()) {
                 if (points().all().firstKey() <= damaged) {
                     throw new Pages.Damaged();
@@ -170,6 +181,55 @@ public final class UndoLog implements AutoCloseable {
         return true;
     }
 
+    private Optional<Compaction.Choice> nextCompaction(LongPredicate stays) {
+        History history = journal.record().getHistory();
+        // Not those of a catch-up, whose growing index would be written anew for each part.
+        List<History.Segment> closed = history.getSegmentsList().stream()
+                .filter(segment -> segment.getNumber() < history.getNumber())
+                .toList();
+        return Compaction.choose(history.getSegmentsList(), stays, refusedBytes > 0, damaged)
+                .or(() -> crowded() ? Compaction.choose(closed, stays, true, damaged) : Optional.empty());
+    }
+
+    /** What the present transfer needs beyond its stored segments, as far as that is known. */
+    private long unstoredBytes() {
+        return Math.max(refusedBytes, capturedBytes());
+    }
+
+    /** The rest of this transfer may not fit, or a next point that is twice as large as the last. */
+    private boolean crowded() {
+        long nextPoint = Math.min(2 * points().bytesOfLastPoint(), budgetBytes / 4);
+        long wanted = Math.max(unstoredBytes() + budgetBytes / BUDGET_PARTS, nextPoint);
+        return budgetBytes > 0 && points().sizeBytes() + wanted > budgetBytes;
+    }
+
+    /**
+     * Gives up one point if the history is near its budget. Only when {@link #compact} has nothing left to do, which
+     * then frees the room.
+     *
+     * @param longestMillis how far back the retention reaches
+     * @return a point was given up
+     */
+    public boolean thin(long recentMillis, long longestMillis) throws IOException {
+        // A budget that has shrunk deletes nothing: the primary site can shrink it, by removing disks.
+        if (!crowded() || points().sizeBytes() > budgetBytes + budgetBytes / BUDGET_PARTS) {
+            return false;
+        }
+        JournalRecord record = journal.record();
+        OptionalLong chosen = new Thinning(record, unstoredBytes(), budgetBytes).choose(recentMillis, longestMillis);
+        if (chosen.isEmpty()) {
+            return false;
+        }
+        thinned = chosen.getAsLong();
+        LOG.debug("a history near its budget gives up point {}", thinned);
+        journal.store(record.toBuilder()
+                .clearKept()
+                .addAllKept(record.getKeptList().stream()
+                        .filter(kept -> kept.getPoint().getNumber() != thinned)
+                        .toList()));
+        return true;
+    }
+
     private LongPredicate stays(long recentMillis) {
         long limit = journal.record().getHistory().getMadeWallMillis() - recentMillis;
         long first = points().lastUpTo(limit - Math.floorMod(limit, Math.max(1, recentMillis / EXPIRY_STEPS)))
@@ -177,7 +237,7 @@ public final class UndoLog implements AutoCloseable {
         Set<Long> kept = journal.record().getKeptList().stream()
                 .map(each -> each.getPoint().getNumber())
                 .collect(Collectors.toSet());
-        return number -> number >= first || kept.contains(number);
+        return number -> (number >= first && number != thinned) || kept.contains(number);
     }
 
     private void endCompaction() {
@@ -191,13 +251,32 @@ public final class UndoLog implements AutoCloseable {
         if (number == journal.record().getHistory().getNumber()) {
             return journal.record().getPoint();
         }
-        return Pages.segmentPage(
-                        journal.device(),
-                        points().segmentsSince(number).getFirst().getHead())
-                .getPoint()
-                .toBuilder()
+        List<History.Segment> since = points().segmentsSince(number);
+        ReplicaPoint point = Pages.segmentPage(journal.device(), since.getFirst().getHead()).getPoint();
+        // The page has the time from before any correction.
+        long next = Objects.requireNonNull(points().all().higherEntry(number)).getValue();
+        return point.toBuilder()
+                .setCutWallMillis(Math.max(since.getFirst().getMadeWallMillis(), Math.min(point.getCutWallMillis(), next)))
                 .addAllDiskIds(points().diskIds(points().shape(number)))
                 .build();
+    }
+
+    /** Dates the points from this number on later by so much, but none after that instant. */
+    public void redate(long number, long millis, long latestMillis) throws IOException {
+        JournalRecord.Builder next = journal.record().toBuilder();
+        if (!next.hasHistory() || number > next.getHistory().getNumber()) {
+            return;
+        }
+        // It names the segments as they were.
+        endCompaction();
+        LongUnaryOperator time = before -> Math.max(1, Math.min(before + millis, latestMillis));
+        Stream.concat(
+                        Stream.of(next.getPointBuilder()),
+                        next.getKeptBuilderList().stream()
+                                .map(KeptPoint.Builder::getPointBuilder)
+                                .filter(point -> point.getNumber() >= number))
+                .forEach(point -> point.setCutWallMillis(time.applyAsLong(point.getCutWallMillis())));
+        journal.store(next.setCutWallMillis(time.applyAsLong(next.getCutWallMillis())).setHistory(points().redated(number, time)));
     }
 
     /** The record with this point as its newest, which the volumes do not equal yet. Later points are given up. */
@@ -239,12 +318,12 @@ public final class UndoLog implements AutoCloseable {
     }
 
     /**
-     * Makes the volumes equal a point, as one more point. So the later ones stay.
+     * Makes the volumes equal a point, and keeps the later ones. The stored record shows a catch-up that has broken off,
+     * until the caller stores the copy as one more point.
      *
      * @throws NoRoom before anything has changed
      */
-    public void goBack(long number, long wallMillis) throws IOException {
-        ReplicaPoint point = point(number);
+    public void goBack(long number) throws IOException {
         Rewind rewind = new Rewind(disks, journal.record().getHistory(), number);
         JournalRecord.Builder next =
                 journal.record().toBuilder().setWhole(false).clearDisks();
@@ -257,11 +336,6 @@ public final class UndoLog implements AutoCloseable {
             abandon();
         }
         rewind.apply();
-        long made = Math.max(wallMillis, next.getPoint().getCutWallMillis() + 1);
-        journal.store(next.setWhole(true)
-                .setPoint(point)
-                .setCutWallMillis(point.getCutWallMillis())
-                .setHistory(points().with(point, made)));
     }
 
     /** Frees its memory. */

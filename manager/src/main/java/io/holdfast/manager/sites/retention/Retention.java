@@ -44,7 +44,7 @@ public record Retention(int hours, int days, int minutes, long budgetBytes) {
         return next;
     }
 
-    public boolean keepsLessThan(Retention other) {
+    boolean keepsLessThan(Retention other) {
         return hours < other.hours || days < other.days || minutes < other.minutes;
     }
 
