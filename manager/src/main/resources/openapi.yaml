@@ -4282,7 +4282,7 @@ components:
         keepWeekly: {type: integer, minimum: 0, maximum: 999, description: 'Default 4'}
         keepMonthly: {type: integer, minimum: 0, maximum: 999, description: 'Default 6'}
         keepYearly: {type: integer, minimum: 0, maximum: 999, description: 'Default 0'}
-        keepDeletedDays: {type: integer, minimum: 0, maximum: 9999, description: 'So long after its last backup, a deleted VM loses the backups of this policy. Default 0: never'}
+        keepDeletedDays: {type: integer, minimum: 0, maximum: 9999, description: 'So long after a person has deleted it, a VM loses the backups of this policy. Default 0: never'}
         bytesPerSecond: {type: integer, format: int64, description: 'For each backup, at least 1 MiB. 0: no limit'}
         testEveryDays: {type: integer, minimum: 0, maximum: 365, description: '0: no restore tests'}
     BackupPolicy:

@@ -12,6 +12,7 @@ import io.holdfast.manager.appliances.OvaExport;
 import io.holdfast.manager.arbiter.ArbiterPlacer;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupsFeature;
+import io.holdfast.manager.backups.DeletedVms;
 import io.holdfast.manager.backups.DiskExportRoutes;
 import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.backups.RepositoryClient;
@@ -148,7 +149,8 @@ record Features(
                 volumes,
                 admission,
                 new GuestFilters(readiness.hosts().switches())::addTo,
-                () -> backupRecords.all(BackupRecords.POLICY).values());
+                () -> backupRecords.all(BackupRecords.POLICY).values(),
+                vm -> new DeletedVms(backupRecords).note(vm, frame.wallMillis()));
         FolderRoutes.add(frame);
         SearchFeature.add(frame);
         MoveTask.add(frame);

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.holdfast.manager.backups.BackupSignatures;
 import io.holdfast.protocol.agent.StoredBackup;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -67,22 +68,34 @@ class AgedRepositoryTest extends BackupRoutesRig {
     }
 
     @Test
-    void aPolicyWithAnAgeForDeletedVmsPrunesOnlyWhatThisSiteHasSigned() throws IOException {
+    void aPolicyWithAnAgeForDeletedVmsPrunesOnlyWhatThisSiteHasSignedOfVmsThatAPersonHasDeleted() throws IOException {
+        String web = manager.get("/vms/web").body().path("id").asText();
         String key = send(200, "POST", "/backup-signing-key", "")
                 .path("signingSecret")
                 .asText();
+        // Nobody has deleted the other VMs, although the inventory lacks them.
         age(BACKUPS, number -> {
-            StoredBackup.Builder backup = backup(number, new UUID(0, number).toString(), "build-" + number);
-            return number < 2 ? backup.setSignature(BackupSignatures.signature(key, backup.build())) : backup;
+            StoredBackup.Builder backup = backup(number, number < 3 ? web : new UUID(0, number).toString(), "any");
+            return number > 0 && number < 6 ? backup.setSignature(BackupSignatures.signature(key, backup.build())) : backup;
         });
-        String policy = "{'repository': 'nas', 'tag': 'none', 'keepDeletedDays': %d}";
-        send(200, "PUT", "/backup-policies/nightly", policy.formatted(9999));
+        send(204, "DELETE", "/vms/web", "");
+        send(200, "PUT", "/backup-policies/nightly", "{'repository': 'nas', 'tag': 'none', 'keepDeletedDays': 1}");
         job(NAS + "/actions/prune", "", "done");
         assertThat(agents.repository.lastPruned).isEmpty();
 
-        send(200, "PUT", "/backup-policies/nightly", policy.formatted(90));
+        agents.clock.setWrongBy(Duration.ofHours(25));
         job(NAS + "/actions/prune", "", "done");
-        assertThat(agents.repository.lastPruned).containsExactlyInAnyOrder("old-0", "old-1");
+        assertThat(agents.repository.lastPruned).containsExactlyInAnyOrder("old-1", "old-2");
+    }
+
+    @Test
+    void aDeletionIsForgottenOnceItsVmHasNoBackups() {
+        send(204, "DELETE", "/vms/web", "");
+        assertThat(manager.ledger.access(List.of("deleted-vm"))).hasSize(1);
+
+        job(NAS + "/actions/prune", "", "done");
+
+        assertThat(manager.ledger.access(List.of("deleted-vm"))).isEmpty();
     }
 
     @Test

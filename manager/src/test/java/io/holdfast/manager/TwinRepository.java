@@ -106,10 +106,19 @@ final class TwinRepository {
         }
     }
 
+    /** Its directory is missing, until somebody creates a repository. */
+    volatile boolean away;
+
     void answer(BackupWork asked, CommandResult.Builder result) {
         BackupWork work = jobs.computeIfAbsent(asked.getJobId(), id -> asked);
         if (!work.hasRepository()) {
             withoutRepository(work, asked.getSignal(), result);
+            return;
+        }
+        away &= !work.getOpen().getCreate();
+        if (away) {
+            result.setOutcome(Outcome.FAILED)
+                    .setMessage("restic: Fatal: unable to open config file: stat config: no such file or directory");
             return;
         }
         if (!work.getRepository().getPassword().equals(PASSWORD) || (full && work.hasTake())) {

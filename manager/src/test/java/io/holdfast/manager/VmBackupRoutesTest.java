@@ -191,6 +191,17 @@ class VmBackupRoutesTest extends BackupRoutesRig {
     }
 
     @Test
+    void aKnownRepositoryThatIsAwayIsNotCreatedAnew() {
+        agents.repository.away = true;
+
+        assertThat(send(502, "PUT", NAS, ACCESS + ", 'readBackDays': 2}").toString()).contains("mount it again");
+        send(502, "PUT", "/backup-repositories/twin", ACCESS.replace("/mnt/nas", "/mnt//nas/") + "}");
+
+        assertThat(agents.repository.away).isTrue();
+        send(200, "PUT", NAS, ACCESS.replace("/mnt/nas", "/mnt/new") + "}");
+    }
+
+    @Test
     void badRepositoryIsRefusedNoSecretIsShownAndAnAppendOnlyOneLosesNothing() {
         send(502, "PUT", NAS, "{'location': '/mnt/other', 'password': 'battery staple'}");
         send(400, "PUT", NAS, ACCESS.replace("/mnt/nas", "sftp:host:/nas") + "}");

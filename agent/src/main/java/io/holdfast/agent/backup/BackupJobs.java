@@ -178,7 +178,10 @@ public final class BackupJobs implements Runnable {
         }
         switch (work.getKindCase()) {
             case OPEN -> restic.open(work.getOpen().getCreate());
-            case LIST -> list(job, restic, work.getList(), result);
+            case LIST -> {
+                restic.requireServer();
+                list(job, restic, work.getList(), result);
+            }
             case TAKE -> result.addBackups(new BackupWriter(host, job, restic, work).write());
             case RESTORE -> restore(job, restic, work);
             case AWAIT_COPY -> served.awaitCopy(job, work.getAwaitCopy());

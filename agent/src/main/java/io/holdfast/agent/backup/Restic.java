@@ -1,6 +1,8 @@
 package io.holdfast.agent.backup;
 
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.RepositoryAccess;
 import java.io.BufferedReader;
@@ -18,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,10 @@ final class Restic {
     private static final int NOT_INSTALLED = 127;
     private static final int LONGEST_COMPLAINT = 400;
     private static final Pattern VERSION = Pattern.compile("\\d+\\.\\d+\\.\\d+");
+    private static final Pattern ABSENT = Pattern.compile("config file|bucket does not exist");
+    private static final String RETRY = "returned error, retrying";
+    private static final int RETRY_SECONDS = 5;
+    private static final String LOG = "restic.log";
     private static final String MOUNT_LOG = "mount.log";
     /** Restic dies with the agent, gives way to the guests, and is the first to go when memory runs out. */
     private static final List<String> PREFIX = List.of(
@@ -94,12 +101,40 @@ final class Restic {
     /** Opens the repository. Restic refuses to create one over another. */
     void open(boolean create) throws IOException, InterruptedException {
         try {
-            run(List.of("cat", "config", "--no-lock"));
+            run(List.of("cat", "config", "--no-lock"), this::awaitWithoutRetries);
         } catch (IOException e) {
-            if (!create || !String.valueOf(e.getMessage()).contains("config file")) {
+            if (!create || !ABSENT.matcher(String.valueOf(e.getMessage())).find()) {
                 throw e;
             }
-            run(List.of("init"));
+            run(List.of("init"), this::awaitWithoutRetries);
+        }
+    }
+
+    /** For a question that a person may wait for: fails within seconds if the repository's server is away. */
+    void requireServer() throws IOException, InterruptedException {
+        if (!location().startsWith("/")) {
+            open(false);
+        }
+    }
+
+    /** Newer versions try a failed request again for 15 minutes. Only for a command that prints little. */
+    private boolean awaitWithoutRetries(Process restic) throws IOException, InterruptedException {
+        while (!restic.waitFor(RETRY_SECONDS, TimeUnit.SECONDS)) {
+            List<String> retries = said(job.folder().resolve(LOG)).lines().filter(line -> line.contains(RETRY)).toList();
+            if (!retries.isEmpty()) {
+                end(restic);
+                throw new Retrying(complaint(retries.getLast()));
+            }
+        }
+        return true;
+    }
+
+    /** Restic was ended, so its last words tell nothing. */
+    private static final class Retrying extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Retrying(String complaint) {
+            super(complaint);
         }
     }
 
@@ -118,13 +153,15 @@ final class Restic {
 
     /** @throws IOException with restic's own complaint if it has one */
     private <T> T run(Program program, Talk<T> talk) throws IOException, InterruptedException {
-        Path errors = job.folder().resolve("restic.log");
+        Path errors = job.folder().resolve(LOG);
         Process process = start(program.errorsTo(errors));
         T result;
         try {
             result = talk.with(process);
             process.getOutputStream().close();
             process.getInputStream().transferTo(OutputStream.nullOutputStream());
+        } catch (Retrying e) {
+            throw e;
         } catch (IOException | JsonParseException e) {
             if (process.waitFor(2, TimeUnit.SECONDS) && process.exitValue() != 0) {
                 throw complaint(process, errors);
@@ -240,18 +277,37 @@ final class Restic {
         if (process.exitValue() == NOT_INSTALLED) {
             return new IOException("restic is missing; type on every host: apt-get install restic");
         }
-        String said;
+        String said = said(errors);
+        return new IOException(said.isBlank() ? "restic ended with code " + process.exitValue() : complaint(said));
+    }
+
+    private static String said(Path errors) throws IOException {
         try (InputStream in = Files.newInputStream(errors)) {
-            said = new String(in.readNBytes(1 << 16), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(1 << 16), StandardCharsets.UTF_8);
         }
-        said = withoutSecrets(said);
-        said = said.substring(Math.max(0, said.indexOf("Fatal: ")))
-                .replaceAll("\\s+", " ")
-                .strip();
-        return new IOException(
-                said.isEmpty()
-                        ? "restic ended with code " + process.exitValue()
-                        : "restic: " + said.substring(0, Math.min(said.length(), LONGEST_COMPLAINT)));
+    }
+
+    private String complaint(String said) {
+        // Secrets are cut out twice: JSON may escape one, and folding blanks may change one.
+        String words = withoutSecrets(inWords(withoutSecrets(said)));
+        return "restic: " + words.substring(0, Math.min(words.length(), LONGEST_COMPLAINT));
+    }
+
+    /** One line, from the fatal error on. With {@code --json}, newer versions print that error as JSON. */
+    static String inWords(String said) {
+        String plain = said.lines().map(Restic::withoutJson).collect(Collectors.joining("\n"));
+        return plain.substring(Math.max(0, plain.indexOf("Fatal: "))).replaceAll("\\s+", " ").strip();
+    }
+
+    private static String withoutJson(String line) {
+        try {
+            return line.startsWith("{")
+                            && JsonParser.parseString(line).getAsJsonObject().get("message") instanceof JsonPrimitive text
+                    ? text.getAsString()
+                    : line;
+        } catch (JsonParseException cutOff) {
+            return line;
+        }
     }
 
     private String withoutSecrets(String text) {

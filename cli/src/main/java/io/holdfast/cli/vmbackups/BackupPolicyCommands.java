@@ -82,7 +82,7 @@ public final class BackupPolicyCommands implements Runnable {
         @Option(
                 names = "--keep-deleted-days",
                 paramLabel = "DAYS",
-                description = "So long after its last backup, a deleted VM loses its backups. Default: 0, never")
+                description = "So long after its deletion, a VM loses its backups. Default: 0, never")
         @Nullable
         Integer keepDeletedDays;
 

@@ -17,7 +17,7 @@ import java.util.List;
  * @param tag of the VMs that it covers; empty: all VMs
  * @param bytesPerSecond that each backup may send; 0: no limit
  * @param testEveryDays between two restore tests of a VM; 0: none
- * @param keepDeletedDays so long after its last backup, a deleted VM loses those of this policy; 0: never
+ * @param keepDeletedDays so long after its deletion, a VM loses those of this policy; 0: never
  */
 public record BackupPolicy(
         String name,
@@ -75,9 +75,9 @@ public record BackupPolicy(
         return sooner && !keptAsDailies;
     }
 
-    /** Whether a deleted VM whose last backup has this date loses its backups. */
-    public boolean givesUp(long takenMillis, long now) {
-        return keepDeletedDays > 0 && now - takenMillis > keepDeletedDays * DAY;
+    /** Whether a VM that was deleted at this time loses its backups. */
+    public boolean givesUp(long deletedMillis, long now) {
+        return keepDeletedDays > 0 && now - deletedMillis > keepDeletedDays * DAY;
     }
 
     /** Whether the policy is for this VM. */

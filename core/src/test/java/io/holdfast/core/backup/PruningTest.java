@@ -3,6 +3,7 @@ package io.holdfast.core.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -95,13 +96,16 @@ class PruningTest {
                 backup(5, "foreign", "nightly", true),
                 backup(6, "lately", "nightly", true),
                 backup(20 * day, "lately", "", true),
-                backup(7, "restored", "nightly", true));
+                backup(7, "restored", "nightly", true),
+                backup(8, "lost", "nightly", true),
+                backup(9, "long-off", "nightly", true));
+        Map<String, Long> deleted = Map.of("gone", 9L, "a", 9L, "foreign", 9L, "lately", 9L, "restored", 9L, "long-off", 20 * day);
         Predicate<Pruning.Backup> own = backup -> !backup.vmId().equals("foreign");
 
-        assertThat(new Pruning(List.of(monthly), Set.of("a"), Set.of("restored7")).expiredOfDeleted(all, own, 40 * day))
+        assertThat(new Pruning(List.of(monthly), Set.of("a"), Set.of("restored7")).expiredOfDeleted(all, deleted, own, 40 * day))
                 .extracting(Pruning.Backup::id)
                 .containsExactly("gone1");
-        assertThat(new Pruning(List.of(LAST_TWO), Set.of(), Set.of()).expiredOfDeleted(all, own, 9999 * day))
+        assertThat(new Pruning(List.of(LAST_TWO), Set.of(), Set.of()).expiredOfDeleted(all, deleted, own, 9999 * day))
                 .isEmpty();
         assertThat(monthly.keepsLessThan(LAST_TWO)).isTrue();
         assertThat(LAST_TWO.keepsLessThan(monthly)).isFalse();

@@ -18,9 +18,11 @@ import io.holdfast.lab.walk.Site;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 import picocli.CommandLine.Command;
@@ -108,12 +110,11 @@ public final class AgedStory {
 
     private String ageRepository() {
         long now = System.currentTimeMillis();
-        repository.add(
-                POLICY,
-                () -> UUID.randomUUID().toString(),
-                LongStream.range(0, DAYS * BACKUPS_A_DAY)
-                        .mapToObj(age -> now - age / BACKUPS_A_DAY * DAY_MILLIS - age % BACKUPS_A_DAY)
-                        .toList());
+        List<Long> taken = LongStream.range(0, DAYS * BACKUPS_A_DAY)
+                .mapToObj(age -> now - age / BACKUPS_A_DAY * DAY_MILLIS - age % BACKUPS_A_DAY)
+                .toList();
+        repository.add(POLICY, taken.stream().map(AgedStory::vmId).iterator()::next, taken);
+        noteDeletions(taken);
         repository.add(
                 "",
                 guest::id,
@@ -121,6 +122,24 @@ public final class AgedStory {
                         .mapToObj(age -> now - age * DAY_MILLIS / 7)
                         .toList());
         return DAYS * BACKUPS_A_DAY + " backups of deleted VMs, and " + OWN_BACKUPS + " of a living one";
+    }
+
+    private static String vmId(long takenMillis) {
+        return new UUID(0, takenMillis).toString();
+    }
+
+    /** Each VM was deleted right after its backup. The manager reads these records anew for each prune. */
+    private void noteDeletions(List<Long> takenMillis) {
+        String rows = takenMillis.stream()
+                .map(millis -> "%s/%s {\"wallMillis\":%d}\n".formatted(Site.REPOSITORY, vmId(millis), millis))
+                .collect(Collectors.joining());
+        String script = """
+            import sqlite3, sys
+            rows = [line.split() for line in sys.stdin if line.strip()]
+            with sqlite3.connect(sys.argv[1], timeout=30) as database:
+                database.executemany("insert into access_records values ('deleted-vm', ?, ?)", rows)
+            """;
+        Shell.feed(rows, List.of("python3", "-c", script, site.lab.paths().manager().resolve("state/holdfast.db").toString()));
     }
 
     private String failOver() {

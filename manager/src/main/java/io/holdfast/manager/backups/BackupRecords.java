@@ -10,6 +10,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.records.RecordKind;
 import io.holdfast.manager.records.Records;
+import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.Ledger;
 import java.util.List;
@@ -36,9 +37,11 @@ public final class BackupRecords {
     /** People set these, so the audit shows them before and after. */
     private static final List<RecordKind<?>> SETTINGS = List.of(REPOSITORY, POLICY, PLAN);
 
+    private final Ledger ledger;
     private final Records records;
 
     public BackupRecords(Ledger ledger, LeadershipView leadership) {
+        this.ledger = ledger;
         records = new Records(
                 ledger,
                 leadership::epoch,
@@ -89,6 +92,17 @@ public final class BackupRecords {
                     kind.name() + " " + id, records.current().find(kind, id).orElse(null), record);
         }
         records.store(List.of(kind.row(id, record)));
+    }
+
+    /** Of a kind that is not kept in memory. */
+    <T> Map<String, T> read(RecordKind<T> kind) {
+        return kind.read(ledger);
+    }
+
+    void storeRows(List<AccessRecord> rows) {
+        if (!rows.isEmpty()) {
+            records.store(rows);
+        }
     }
 
     /** The same as {@link #put} for a record that is not the last one of its request. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -39,8 +40,9 @@ record ExpiredBackups(
         List<String> owners = Stream.concat(Stream.of(SiteBackups.SITE), living.get().stream())
                 .toList();
         collect(owners, this::ofLiving, expired, most);
-        if (ofDeletedVms && policies().stream().anyMatch(policy -> policy.keepDeletedDays() > 0)) {
-            collect(deletedVms(most - expired.size()), this::ofDeleted, expired, most);
+        Map<String, Long> deleted = ofDeletedVms ? new DeletedVms(records).of(job.repository) : Map.of();
+        if (!deleted.isEmpty()) {
+            collect(due(deleted, most - expired.size()), all -> ofDeleted(all, deleted), expired, most);
         }
         // A restore may have begun while a later part was listed.
         Set<String> inUse = restored.get();
@@ -59,8 +61,11 @@ record ExpiredBackups(
         }
     }
 
-    /** Those that have an old backup of this site. A VM that a recovery plan names is still wanted. */
-    private List<String> deletedVms(int most) throws IOException, InterruptedException {
+    /**
+     * Those of these VMs whose time is over. One that a recovery plan names is still wanted. The deletion is forgotten of
+     * one that is back, or has no backup left that could expire.
+     */
+    private List<String> due(Map<String, Long> deleted, int most) throws IOException, InterruptedException {
         Set<String> alive = Set.copyOf(living.get());
         Set<String> planned = records.all(BackupRecords.PLAN).values().stream()
                 .flatMap(plan -> plan.lineages().values().stream())
@@ -69,17 +74,24 @@ record ExpiredBackups(
         Predicate<StoredBackup> own = own();
         long now = wallMillis.getAsLong();
         Set<String> found = new HashSet<>();
+        Set<String> needless = new HashSet<>(deleted.keySet());
         client.list(job).forEach(backup -> {
+            if (!(deleted.get(backup.getVmId()) instanceof Long deletedMillis)
+                    || alive.contains(backup.getVmId())
+                    || backup.getPolicy().isEmpty()) {
+                return;
+            }
+            needless.remove(backup.getVmId());
             if (found.size() < most
-                    && !alive.contains(backup.getVmId())
                     && !planned.contains(Lineage.of(backup.getVmId()))
                     && policies.stream()
                             .anyMatch(policy -> policy.name().equals(backup.getPolicy())
-                                    && policy.givesUp(backup.getTakenWallMillis(), now))
+                                    && policy.givesUp(deletedMillis, now))
                     && own.test(backup)) {
                 found.add(backup.getVmId());
             }
         });
+        new DeletedVms(records).forget(job.repository, needless);
         return List.copyOf(found);
     }
 
@@ -89,11 +101,11 @@ record ExpiredBackups(
                 pruning().expired(judged(all), wallMillis.getAsLong()).stream().map(Pruning.Backup::reference));
     }
 
-    private Stream<String> ofDeleted(List<StoredBackup> all) {
+    private Stream<String> ofDeleted(List<StoredBackup> all, Map<String, Long> deleted) {
         Set<String> own =
                 all.stream().filter(own()).map(BackupSignatures::reference).collect(Collectors.toSet());
         return pruning()
-                .expiredOfDeleted(judged(all), backup -> own.contains(backup.reference()), wallMillis.getAsLong())
+                .expiredOfDeleted(judged(all), deleted, backup -> own.contains(backup.reference()), wallMillis.getAsLong())
                 .stream()
                 .map(Pruning.Backup::reference);
     }

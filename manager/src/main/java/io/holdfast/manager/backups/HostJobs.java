@@ -56,7 +56,7 @@ public record HostJobs(HostCalls hosts, Workers workers) {
                         : result.getOutcome() != Outcome.DONE) {
                     throw result == null
                             ? BackupText.HOST_SILENT.failure(host.name(), TimeUnit.NANOSECONDS.toSeconds(SILENCE_NANOS))
-                            : BackupText.HOST_SAYS.failure(host.name(), String.valueOf(hosts.failure(result)));
+                            : RepositoryComplaint.of(host.name(), String.valueOf(hosts.failure(result)));
                 }
                 BackupProgress progress =
                         result == null ? BackupProgress.getDefaultInstance() : result.getBackupProgress();

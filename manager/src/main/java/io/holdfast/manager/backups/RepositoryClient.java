@@ -84,16 +84,19 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
     }
 
     /**
-     * Creates the repository if there is none, and has every connected host open it.
+     * Has every connected host open the repository. It is created only at a new location: at a known one it may be away
+     * with its mount.
      *
      * @throws ProblemException a host can't: the directory may not be shared
      */
     public void prove(Repository repository) {
         Watcher patience = patience();
+        boolean create = records.current().all(BackupRecords.REPOSITORY).values().stream()
+                .noneMatch(known -> plain(known.location()).equals(plain(repository.location())));
         try {
             onAnyHost(
                     repository,
-                    BackupWork.newBuilder().setOpen(OpenRepository.newBuilder().setCreate(true)),
+                    BackupWork.newBuilder().setOpen(OpenRepository.newBuilder().setCreate(create)),
                     patience);
             List<Future<BackupProgress>> answers = new ArrayList<>();
             for (State state : clusters.states()) {
@@ -122,6 +125,10 @@ public final class RepositoryClient implements VolumeMaker.Restorer {
             Thread.currentThread().interrupt();
             throw ProblemException.of(ProblemText.BUSY);
         }
+    }
+
+    private static String plain(String location) {
+        return (location + "/").replaceAll("/(\\.?/)+", "/");
     }
 
     DataKeys keys() {

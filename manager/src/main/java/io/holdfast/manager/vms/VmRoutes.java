@@ -42,6 +42,7 @@ import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -64,6 +65,8 @@ public final class VmRoutes {
     private final VmCreations creations;
     private final AdmissionControl admission;
     private final LastPolicy lastPolicy;
+    /** Hears of each VM that a person has deleted. */
+    private final Consumer<VmId> deleted;
 
     VmRoutes(
             Clusters clusters,
@@ -77,7 +80,9 @@ public final class VmRoutes {
             RunChanges runs,
             Customizer customizer,
             CloneSnapshots clones,
-            VmCreations creations) {
+            VmCreations creations,
+            Consumer<VmId> deleted) {
+        this.deleted = deleted;
         this.creations = creations;
         this.customizer = customizer;
         this.clones = clones;
@@ -284,6 +289,9 @@ public final class VmRoutes {
                             return requests;
                         },
                         state -> new Answer(204, "")));
+        if (!found.loop().state().vms().containsKey(vm.id())) {
+            deleted.accept(vm.id());
+        }
         if (!keepsFirmware) {
             works.firmware().remove(context, found.loop(), vm);
         }

@@ -1,6 +1,7 @@
 package io.holdfast.manager.vms;
 
 import io.holdfast.core.backup.BackupPolicy;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.customization.Customizer;
 import io.holdfast.manager.engine.PowerScheduleTimer;
 import io.holdfast.manager.frame.Frame;
@@ -10,6 +11,7 @@ import io.holdfast.manager.view.VmView;
 import io.holdfast.manager.volumes.RunChanges;
 import io.holdfast.manager.volumes.VolumesFeature;
 import java.util.Collection;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Virtual machines, their devices and their screens. */
@@ -21,7 +23,8 @@ public final class VmsFeature {
             VolumesFeature volumes,
             AdmissionControl admission,
             RunChanges.Filters filters,
-            Supplier<Collection<BackupPolicy>> policies) {
+            Supplier<Collection<BackupPolicy>> policies,
+            Consumer<VmId> deleted) {
         DiskLook look = new DiskLook(frame.calls());
         VmView view = frame.views().vms();
         frame.tasks().follow(TaskKind.START, new StartTask());
@@ -47,7 +50,8 @@ public final class VmsFeature {
                                 frame.workers(),
                                 creations::needs,
                                 frame.directory().operations()),
-                        creations)
+                        creations,
+                        deleted)
                 .routes());
         frame.serve(new RestartRoutes(frame.directory(), frame.writes(), view, admission).routes());
         frame.serve(new OperationRoutes(frame.directory()).routes());
