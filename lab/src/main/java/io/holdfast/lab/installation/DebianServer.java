@@ -7,6 +7,7 @@ import io.holdfast.lab.machines.Fabric;
 import io.holdfast.lab.machines.LabHost;
 import io.holdfast.lab.machines.Machine;
 import io.holdfast.lab.machines.Network;
+import io.holdfast.lab.machines.StalledSwitch;
 import io.holdfast.lab.machines.WatchdogTimer;
 import io.holdfast.lab.management.ManagerNode;
 import io.holdfast.lab.system.Accelerator;
@@ -243,6 +244,11 @@ public final class DebianServer {
         fabric.mute(port(), networks);
         Waiting.pause(millis);
         fabric.unmuteWhatIsThere(port(), networks);
+    }
+
+    /** Its cable goes into that switch until it is next switched on. */
+    public void sendInto(StalledSwitch stalled) {
+        stalled.take(port());
     }
 
     /** Isolated servers reach everything but each other. */

@@ -55,6 +55,11 @@ public enum Setup {
         return this == SAN ? Network.values() : new Network[] {Network.MANAGEMENT, Network.STORAGE};
     }
 
+    /** The networks that lead to the storage. */
+    List<Network> storageNetworks() {
+        return this == SAN ? List.of(Network.STORAGE, Network.BUSINESS) : List.of(Network.STORAGE);
+    }
+
     /** How the lab's cluster differs from a customer's. */
     List<String> differences() {
         List<String> all = new ArrayList<>();

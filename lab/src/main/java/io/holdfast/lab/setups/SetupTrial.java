@@ -2,6 +2,7 @@ package io.holdfast.lab.setups;
 
 import io.holdfast.lab.evidence.JournalCheck;
 import io.holdfast.lab.installation.DebianServer;
+import io.holdfast.lab.machines.StalledSwitch;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.Waiting;
 import java.time.Duration;
@@ -25,13 +26,26 @@ final class SetupTrial {
     private static final long PAUSE_MILLIS = 3_000;
     private static final long BETWEEN_PAUSES_MILLIS = 12_000;
 
+    /** After 200 ms without an acknowledgement TCP sends nothing new, so the stall begins just before a write. */
+    private static final long STALL_LEAD_MILLIS = 130;
+
+    /** How each record of a guest's journal begins. */
+    private static final String RECORD = "HFJ1";
+
+    /** The guest begins a write in this time. */
+    private static final long STALL_MILLIS = 1_000;
+
+    /** Where a restart only waits, the write is released so long before the wait ends. */
+    private static final long WITHIN_BOUND_MILLIS = 5_000;
+
     enum Case {
         OFF,
         POWER_LOSS,
         HANG,
         SILENT_12S,
         HANG_SIGN,
-        PAUSES_3S;
+        PAUSES_3S,
+        LATE_WRITE;
 
         static final List<Case> USUAL = List.of(OFF, POWER_LOSS, HANG, SILENT_12S);
 
@@ -40,7 +54,7 @@ final class SetupTrial {
                     .filter(one -> one.word().equals(word))
                     .findFirst()
                     .orElseThrow(() -> new LabException("there is no case '" + word
-                            + "'; choose off, power-loss, hang, silent-12s, hang-sign or pauses-3s"));
+                            + "'; choose off, power-loss, hang, silent-12s, hang-sign, pauses-3s or late-write"));
         }
 
         String word() {
@@ -136,11 +150,46 @@ final class SetupTrial {
             case POWER_LOSS -> victim.powerLoss();
             case HANG, HANG_SIGN -> victim.hang();
             case PAUSES_3S -> pauseAgainAndAgain();
+            case LATE_WRITE -> writeLate();
             case SILENT_12S -> {
                 victim.silence(SILENCE_MILLIS, cluster.setup().leaseNetworks());
                 Waiting.pause(AFTERMATH_MILLIS);
             }
         }
+    }
+
+    /**
+     * A switch keeps the guest's last write, and the server is switched off. The next guest finds that place of the
+     * journal empty, and writes its first record there. Then the switch delivers the old write.
+     */
+    private void writeLate() {
+        long waitMillis = cluster.client()
+                .get("/datastores/" + cluster.setup().datastore())
+                .path("restartWaitMillis")
+                .asLong();
+        List<StalledSwitch> switches = cluster.setup().storageNetworks().stream()
+                .map(StalledSwitch::new)
+                .toList();
+        long asked = SetupGuests.now();
+        Waiting.until(() -> lastWriteMillis() > asked, 5, AFTERMATH_MILLIS, () -> "the guest does not write");
+        Waiting.pause(
+                Math.max(0, lastWriteMillis() + SetupGuests.SLEEP_MILLIS - STALL_LEAD_MILLIS - SetupGuests.now()));
+        switches.forEach(victim::sendInto);
+        Waiting.pause(STALL_MILLIS);
+        long off = SetupGuests.now();
+        victim.powerCut();
+        cluster.await(
+                () -> !guests.timeline(victim).bootsAfter(off).isEmpty()
+                        || (waitMillis > 0 && SetupGuests.now() - off > waitMillis - WITHIN_BOUND_MILLIS),
+                "the guest does not restart");
+        switches.forEach(StalledSwitch::release);
+        LabException.require(
+                switches.stream().anyMatch(stalled -> stalled.hasDelivered(RECORD)),
+                "the switch has held no write of the guest, so this trial shows nothing");
+    }
+
+    private long lastWriteMillis() {
+        return guests.timeline(victim).last().map(GuestTimeline.Write::at).orElse(0L);
     }
 
     /** An OSD stops itself when it has been marked down six times in ten minutes. */

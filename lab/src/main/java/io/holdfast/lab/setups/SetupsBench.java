@@ -42,7 +42,8 @@ public final class SetupsBench implements Callable<Integer> {
             names = "--cases",
             split = ",",
             paramLabel = "NAME",
-            description = "off, power-loss, hang, silent-12s, hang-sign or pauses-3s (default: the first four)")
+            description =
+                    "off, power-loss, hang, silent-12s, hang-sign, pauses-3s or late-write (default: the first four)")
     List<String> cases =
             SetupTrial.Case.USUAL.stream().map(SetupTrial.Case::word).toList();
 

@@ -23,7 +23,7 @@ final class SetupsBenchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --setups=nfs,iscsi | choose nfs, ceph, san or two
-            --cases=silent     | choose off, power-loss, hang, silent-12s, hang-sign or pauses-3s
+            --cases=silent     | choose off, power-loss, hang, silent-12s, hang-sign, pauses-3s or late-write
             --cases=,          | each need a name
             --trials=0         | choose 1 to 10
             """)
