@@ -34,6 +34,8 @@ units() {
     sync "$units/.$unit.new"
     mv "$units/.$unit.new" "$units/$unit"
   done
+  # The units of a Ceph that an earlier release has built. The command line that upgrades is still of that release.
+  [ ! -e /etc/ceph/holdfast-member ] || sh -c '. "$0"; keep_trying' "$here/systemd/ceph-host.sh"
   [ ! -d /run/systemd/system ] || systemctl daemon-reload
 }
 

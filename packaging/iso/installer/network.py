@@ -54,6 +54,8 @@ class Links:
             kept = ["KeepConfiguration=static"] if addressed else []
             # A distributed switch may have it as its uplink.
             kept += [] if any(line.startswith(("Bond=", "Bridge=")) for line in lines) else ["KeepMaster=yes"]
+            # Ceph's daemons bind to the address, so it must not depend on the switch.
+            kept += [] if any(line.startswith("Bond=") for line in lines) else ["ConfigureWithoutCarrier=yes"]
             files[f"50-holdfast-{link.replace(':', '')}.network"] = "\n".join([
                 "[Match]", match, "",
                 "[Link]", f"MTUBytes={self.mtus.get(link, 1500)}", f"RequiredForOnline={'yes' if addressed else 'no'}",

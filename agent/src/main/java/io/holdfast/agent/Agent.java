@@ -340,6 +340,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         daemon("lost-runs", new LostRuns(keeper, localRuns, ends, this::changed));
         probe = new PeerProbe(configuration.probeAddress(), configuration.hostId(), boot.bootId());
         daemon("probe", probe);
+        daemon("network-files", hostNetworks::renewFiles);
         ChannelCredentials own = credentials != null ? credentials : certificate.ofClient();
         channels = new ManagerChannels(own, Workers.bounded("link-in", 2));
         replication.resume();

@@ -49,6 +49,15 @@ public final class HostNetworks {
         this.reachable = reachable;
     }
 
+    /** Brings the files of an earlier release up to date. A reload keeps every device and address in place. */
+    public synchronized void renewFiles() {
+        try {
+            NetworkFiles.renew(STORED, () -> Programs.run("systemctl", "try-reload-or-restart", "systemd-networkd"));
+        } catch (IOException e) {
+            LOG.warn("the files in {} are not renewed; the agent's next start tries again: {}", STORED, e.getMessage());
+        }
+    }
+
     public synchronized CommandResult carryOut(Command command) {
         ChangeHostNetworks change = command.getChangeHostNetworks();
         try {

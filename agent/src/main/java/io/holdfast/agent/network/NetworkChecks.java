@@ -113,7 +113,10 @@ final class NetworkChecks {
             if (!link.address.isEmpty()
                     && !Programs.run("ip", "-o", "address", "show", "dev", link.name)
                             .contains(" " + link.address + " ")) {
-                throw new IOException(link.name + " has not got the address " + link.address + "; check its cables");
+                throw new IOException(link.name + " has not got the address " + link.address + "; see the journal of systemd-networkd");
+            }
+            if (!link.address.isEmpty()) {
+                requireLink(link.name);
             }
             // A broken cable must not hold up a change that leaves its bond alone.
             boolean newBond = link.definition.startsWith("Kind=bond")

@@ -4,6 +4,7 @@ import io.holdfast.protocol.agent.HostNetworkConfig;
 import io.holdfast.protocol.agent.HostNetworkConfig.Role;
 import io.holdfast.protocol.agent.HostNetworksConfig;
 import io.holdfast.protocol.disk.Sha256;
+import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,12 @@ final class NetworkFiles {
     static final String SOURCE = "50-holdfast.properties";
 
     private static final List<Role> ROLES = List.of(Role.MANAGEMENT, Role.STORAGE, Role.MIGRATION, Role.GUEST);
+    private static final String SECTION = "[Network]\n";
+    private static final String ADDED_LINE = NetworkLayout.WITHOUT_CARRIER + "\n";
+
+    interface Reload {
+        void run() throws IOException;
+    }
 
     private NetworkFiles() {}
 
@@ -36,8 +43,47 @@ final class NetworkFiles {
      * @param name of the adapter with this permanent MAC address or name
      */
     static Optional<HostNetworksConfig> read(Path folder, UnaryOperator<String> name) throws IOException {
-        if (!Files.exists(folder.resolve(SOURCE))) {
+        Map<String, String> files = unedited(folder);
+        try {
+            return files.isEmpty() ? Optional.empty() : Optional.of(parse(source(folder), name));
+        } catch (IllegalArgumentException edited) {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Adds {@link NetworkLayout#WITHOUT_CARRIER} to files that an earlier release has written. The checksum changes
+     * last, so a second call completes one that was interrupted.
+     *
+     * @param reload has systemd-networkd read the files
+     */
+    static void renew(Path folder, Reload reload) throws IOException {
+        Map<String, String> files = unedited(folder);
+        for (var file : files.entrySet()) {
+            String text = file.getValue();
+            if (text.contains(SECTION) && !text.contains("\nBond=") && !text.contains(ADDED_LINE)) {
+                file.setValue(text.replace(SECTION, SECTION + ADDED_LINE));
+                replace(folder, file.getKey(), file.getValue());
+            }
+        }
+        String noted = files.isEmpty() ? "" : source(folder).getProperty("checksum", "");
+        if (!files.isEmpty() && !noted.equals(checksum(files))) {
+            reload.run();
+            replace(folder, SOURCE, text(folder.resolve(SOURCE)).replace(noted, checksum(files)));
+        }
+    }
+
+    /** The draft has another prefix, so one that is left over counts as no edit. */
+    private static void replace(Path folder, String name, String text) throws IOException {
+        Path draft = Files.writeString(folder.resolve(".holdfast-draft"), text, StandardCharsets.ISO_8859_1);
+        Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(folder.resolve(name)));
+        DurableFile.publish(draft, folder.resolve(name));
+    }
+
+    /** The content of each file by its name. Empty: there are none, or somebody has edited them. */
+    private static Map<String, String> unedited(Path folder) throws IOException {
+        if (!Files.exists(folder.resolve(SOURCE))) {
+            return Map.of();
         }
         Map<String, String> files = new TreeMap<>();
         for (String file : Cards.names(folder)) {
@@ -45,15 +91,21 @@ final class NetworkFiles {
                 files.put(file, Files.isDirectory(folder.resolve(file)) ? "" : text(folder.resolve(file)));
             }
         }
+        Map<String, String> beforeRenewal = new TreeMap<>(files);
+        beforeRenewal.replaceAll((_, text) -> text.replace(ADDED_LINE, ""));
+        String noted = source(folder).getProperty("checksum", "");
+        return noted.equals(checksum(files)) || noted.equals(checksum(beforeRenewal)) ? files : Map.of();
+    }
+
+    /** Empty if it is malformed. */
+    private static Properties source(Path folder) throws IOException {
         Properties source = new Properties();
         try {
             source.load(new StringReader(text(folder.resolve(SOURCE))));
-            return checksum(files).equals(source.getProperty("checksum"))
-                    ? Optional.of(parse(source, name))
-                    : Optional.empty();
         } catch (IllegalArgumentException edited) {
-            return Optional.empty();
+            source.clear();
         }
+        return source;
     }
 
     private static String text(Path file) throws IOException {

@@ -22,6 +22,9 @@ final class NetworkLayout {
     static final String BRIDGE = "vmbr0";
     static final String PREFIX = "50-holdfast-";
 
+    /** Ceph's daemons bind to an address, so it must not depend on the switch. Only a bond's members lack this line. */
+    static final String WITHOUT_CARRIER = "ConfigureWithoutCarrier=yes";
+
     private static final String ACTIVE_BACKUP = "Mode=active-backup\nMIIMonitorSec=20ms\n";
     private static final String LACP =
             "Mode=802.3ad\nLACPTransmitRate=fast\nTransmitHashPolicy=layer3+4\nMIIMonitorSec=20ms\n";
@@ -181,6 +184,9 @@ final class NetworkLayout {
         List<String> lines = new ArrayList<>(List.of("[Link]", "MTUBytes=" + link.mtu));
         lines.add("RequiredForOnline=" + (link.address.isEmpty() ? "no" : "yes"));
         lines.addAll(List.of("", "[Network]", "LinkLocalAddressing=no", "IPv6AcceptRA=no"));
+        if (link.master.isEmpty() || link.master.equals(BRIDGE)) {
+            lines.add(WITHOUT_CARRIER);
+        }
         link.vlanDevices.forEach(device -> lines.add("VLAN=" + device));
         // KeepMaster: a distributed switch may have it as its uplink.
         lines.add(

@@ -11,8 +11,8 @@ import java.nio.file.Path;
 final class ServiceMemory {
     /** The largest heap, the rest of the JVM, the database and the supervisor. */
     private static final long MANAGER_BYTES = 2L << 30;
-    /** Ceph's default of osd_memory_target. */
-    private static final long OSD_BYTES = 4L << 30;
+    /** An OSD can exceed its osd_memory_target of 4 GiB, and a host may have no swap. */
+    private static final long OSD_BYTES = 5L << 30;
 
     private static final long MONITOR_BYTES = 2L << 30;
 

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.holdfast.protocol.agent.HostNetworksConfig;
 import io.holdfast.protocol.agent.PortGroupConfig;
 import io.holdfast.protocol.agent.SwitchConfig;
+import io.holdfast.protocol.disk.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +93,51 @@ class NetworkLayoutTest {
         assertThat(NetworkFiles.read(folder, ADAPTERS::name)).isPresent();
         Files.writeString(folder.resolve("50-holdfast-storage.netdev"), "[NetDev]");
         assertThat(NetworkFiles.read(folder, ADAPTERS::name)).isEmpty();
+    }
+
+    /** As release 0.4.0 has written them. */
+    private HostNetworksConfig installEarlierRelease() throws IOException {
+        HostNetworksConfig config = install(ONE_BOND);
+        StringBuilder all = new StringBuilder();
+        for (String name : Cards.names(folder)) {
+            String text = Files.readString(folder.resolve(name)).replace("ConfigureWithoutCarrier=yes\n", "");
+            Files.writeString(folder.resolve(name), text);
+            all.append(name.equals(NetworkFiles.SOURCE) ? "" : name + "\n" + text);
+        }
+        Path source = folder.resolve(NetworkFiles.SOURCE);
+        Files.writeString(
+                source, Files.readString(source).replaceFirst("checksum=.*", "checksum=" + Sha256.of(all.toString())));
+        return config;
+    }
+
+    @Test
+    void anInstalledHostKeepsItsAddressesWithoutACarrierAndStillFollowsItsProfile() throws IOException {
+        HostNetworksConfig config = installEarlierRelease();
+        assertThatThrownBy(() -> NetworkFiles.renew(folder, () -> Programs.run("false")))
+                .isInstanceOf(IOException.class);
+        assertThat(NetworkFiles.read(folder, ADAPTERS::name)).contains(config);
+
+        AtomicInteger reloads = new AtomicInteger();
+        NetworkFiles.renew(folder, reloads::incrementAndGet);
+        NetworkFiles.renew(folder, reloads::incrementAndGet);
+
+        assertThat(reloads).hasValue(1);
+        assertThat(NetworkFiles.read(folder, ADAPTERS::name)).contains(config);
+        assertThat(folder.resolve("50-holdfast-storage.network")).content().contains("ConfigureWithoutCarrier=yes");
+        for (var file : NetworkFiles.of(config, ADAPTERS::identity).entrySet()) {
+            assertThat(settings(Files.readString(folder.resolve(file.getKey())))).isEqualTo(settings(file.getValue()));
+        }
+    }
+
+    @Test
+    void editedFilesOfAnEarlierReleaseAreNotRenewed() throws IOException {
+        installEarlierRelease();
+        Path edited = folder.resolve("50-holdfast-storage.network");
+        Files.writeString(edited, Files.readString(edited) + "# mine\n");
+
+        NetworkFiles.renew(folder, () -> Programs.run("false"));
+
+        assertThat(edited).content().doesNotContain("Carrier");
     }
 
     @Test

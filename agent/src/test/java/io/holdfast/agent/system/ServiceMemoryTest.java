@@ -16,6 +16,6 @@ class ServiceMemoryTest {
         Files.createDirectories(root.resolve("var/lib/ceph/osd/ceph-0"));
         Files.createDirectories(root.resolve("var/lib/ceph/osd/ceph-3"));
         Files.createDirectories(root.resolve("var/lib/ceph/mon/ceph-server1"));
-        assertThat(ServiceMemory.bytes(root)).isEqualTo((2L + 4 + 4 + 2) << 30);
+        assertThat(ServiceMemory.bytes(root)).isEqualTo((2L + 5 + 5 + 2) << 30);
     }
 }

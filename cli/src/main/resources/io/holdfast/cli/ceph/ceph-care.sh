@@ -69,9 +69,8 @@ restart() { # KIND NAME...
   alone
   kind=$1
   shift
+  keep_trying
   for name; do
-    # Ceph's units allow only three starts in half an hour.
-    systemctl reset-failed "ceph-$kind@$name.service"
     [ "$kind" != mgr ] || install_lazy_bcrypt
     systemctl restart "ceph-$kind@$name.service"
   done

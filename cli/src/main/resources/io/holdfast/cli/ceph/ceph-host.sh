@@ -27,7 +27,28 @@ publish() { # DRAFT FOLDER: a daemon's folder gets its name when it is whole
   chown -hR ceph:ceph "$1"; sync -f "$1"; mv -T "$1" "$2"; sync -f "$2"
 }
 
+# Debian's units give up after a few starts, and leave a daemon down that has ended with status 0. An OSD ends so when
+# it can't bind its address, or was marked down six times. The installer of each release calls this too.
+keep_trying() {
+  pace='RestartSec=10
+RestartSteps=4
+RestartMaxDelaySec=120'
+  # The systemd of Debian 12 knows no steps.
+  [ "$(systemctl --version | awk 'NR == 1 { print int($2) }')" -ge 254 ] || pace=RestartSec=30
+  wanted=$(printf '[Unit]\nStartLimitIntervalSec=0\n[Service]\nRestart=always\n%s' "$pace")
+  changed=
+  for daemon in mon mgr osd; do
+    file=/etc/systemd/system/ceph-$daemon@.service.d/keep-trying.conf
+    [ "$(cat $file 2>/dev/null)" != "$wanted" ] || continue
+    install -dm 755 "${file%/*}"
+    echo "$wanted" | put $file 644
+    changed=yes
+  done
+  [ -z "$changed" ] || [ ! -d /run/systemd/system ] || systemctl daemon-reload
+}
+
 start() { # KIND NAME TEST...
+  keep_trying
   unit=ceph-$1@$2.service
   systemctl enable --quiet ceph.target "ceph-$1.target" "$unit"
   sync -f /etc/systemd
@@ -345,6 +366,12 @@ add_disk() { # DISK [NUMBER]. It looks again, because a person may have thought 
   install_disk_finder
   start osd "${folder##*-}" osd_is_up "${folder##*-}"
   install_noout "$(cut -d' ' -f2 $mark)"
+  spread_pool
+}
+
+# Ceph adds placement groups only as data arrives, unless a pool is "bulk". The first 32 serve up to eight disks.
+spread_pool() {
+  if [ "$(ceph osd ls | wc -l)" -gt 8 ] && ceph osd pool ls | grep -qx $pool; then ceph osd pool set $pool bulk true; fi
 }
 
 make_pool() {
@@ -354,6 +381,7 @@ make_pool() {
   timeout 300 rbd pool init $pool
   # A listing asks every placement group, so it ends when all of them serve.
   timeout 300 rados -p $pool ls >/dev/null
+  spread_pool
   ask key ceph auth get-or-create-key client.holdfast osd "profile rbd pool=$pool" \
     mon "profile rbd, allow r, allow command 'osd blocklist'"
 }

@@ -62,7 +62,7 @@ enum SoakFault {
             case MANAGER_KILL -> victim.type("kill -9 " + Footprints.PID_OF_MANAGER);
             case DATABASE_KILL -> victim.type("kill -9 $(pidof mariadbd)");
             default -> {
-                // Debian starts an OSD only three times in 30 minutes, and a monitor five times.
+                // Each restart would lengthen the wait for the next one.
                 victim.type("systemctl reset-failed '" + unit + "'");
                 victim.type("systemctl kill --kill-whom main --signal KILL '" + unit + "'");
             }
