@@ -61,6 +61,14 @@ public sealed interface Event {
     record CopiesRead(
             Now now, DatastoreId datastore, @Nullable HostId only) implements Event {}
 
+    /**
+     * The storage hosts have told which of them is kept out of their Ceph.
+     *
+     * @param host null: none
+     * @param cutOffSinceNanos since when it has not reached another of them; 0: it reaches all now
+     */
+    record WithdrawalRead(Now now, DatastoreId datastore, @Nullable HostId host, long cutOffSinceNanos) implements Event {}
+
     /** The ids of all keys that VMs of this cluster need, and that this manager can't open now. */
     record KeysLocked(Now now, List<String> keys) implements Event {}
 

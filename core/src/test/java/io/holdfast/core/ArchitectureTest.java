@@ -205,7 +205,6 @@ class ArchitectureTest {
                 "ALARM_CEPH_HEALTH",
                 "ALARM_CEPH_UNKNOWN",
                 "ALARM_CEPH_PATH",
-                "ALARM_CEPH_WITHDRAWN",
                 "ALARM_CEPH_WITNESS",
                 "ALARM_CEPH_KEY",
                 "ALARM_CEPH_NOT_TOLD",

@@ -71,6 +71,46 @@ class StorageLossTest {
         assertThat(world.state.alarms()).containsOnlyKeys("ALARM_STORAGE/host1/store");
     }
 
+    /** The manager's surveys of so many seconds. The host's lease renews all the while. */
+    private void withdrawnFor(int seconds, boolean cutOff) {
+        long since = cutOff ? world.now().monotonicNanos() : 0;
+        for (int second = 0; second < seconds; second += 5) {
+            world.feed(new Event.WithdrawalRead(world.now(), FakeHost.STORE, host.id, since));
+            world.run(5000);
+        }
+    }
+
+    @Test
+    void aHostThatIsKeptOutOfCephLosesItsGuestsAfterThePatienceAndTakesNone() {
+        List<VmId> there = world.on(1);
+        withdrawnFor(15, true);
+        assertThat(world.firstRunsGoOn()).isTrue();
+        withdrawnFor(25, true);
+        assertThat(host.running).isEmpty();
+        assertThat(there).isNotEmpty().allMatch(vm -> world.runningOn(vm) != null);
+
+        world.restartManager();
+        world.run(10_000);
+        VmId vm = there.getFirst();
+        world.request(new Request.MoveVm(vm, host.id, true));
+        world.run(10_000);
+        assertThat(host.running).isEmpty();
+
+        world.feed(new Event.WithdrawalRead(world.now(), FakeHost.STORE, null, 0));
+        world.request(new Request.MoveVm(vm, host.id, true));
+        world.run(10_000);
+        assertThat(host.running).containsKey(vm);
+        assertThat(world.state.alarms()).isEmpty();
+    }
+
+    @Test
+    void aHostThatIsStillKeptOutAfterTheRepairKeepsItsGuests() {
+        withdrawnFor(10, true);
+        withdrawnFor(120, false);
+        world.feed(new Event.WithdrawalRead(world.now(), FakeHost.STORE, null, 0));
+        nobodyWasHarmed();
+    }
+
     @Test
     void oneLostCommandOnASanEndsNoGuest() {
         host.paths = List.of(new LunPath("fabric-a", "port-1", true), new LunPath("fabric-b", "port-2", true));

@@ -28,9 +28,9 @@ class SmallClusterRoutesTest {
     @SuppressWarnings("NullAway.Init")
     private TestManager manager;
 
-    private void build(int hosts) {
+    private SmallCluster build(int hosts) {
         manager = TestManager.start(directory, agents, panel);
-        SmallCluster.build(manager, agents, panel, hosts, 0);
+        return SmallCluster.build(manager, agents, panel, hosts, 0);
     }
 
     @AfterEach
@@ -114,6 +114,19 @@ class SmallClusterRoutesTest {
                                 .body()
                                 .toString())
                 .contains("it has all disks of Ceph datastore fast"));
+    }
+
+    @Test
+    void aDeadHostWithTheCurrentDataIsNamedWhileTheOtherIsKeptOut() {
+        SmallCluster cluster = build(2);
+        agents.ceph = pool(2).build();
+        manager.post("/datastores", POOL);
+        assertThat(alarms(without(2).setHealth("HEALTH_ERR"))).doesNotContain("old-data");
+
+        cluster.host("host1").powerOff();
+        agents.hangUp(cluster.host("host1"));
+
+        assertThat(alarms(without(2).setHealth("HEALTH_ERR"))).contains("The current data is on host1");
     }
 
     @Test

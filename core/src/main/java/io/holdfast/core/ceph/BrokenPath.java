@@ -38,6 +38,11 @@ public final class BrokenPath {
     private long notBeforeNanos;
     private boolean anyWithdrawn;
 
+    /** Since when the surveys have found the same paths broken. */
+    public long sinceNanos() {
+        return sinceNanos;
+    }
+
     /** Takes in one survey. Hosts that gave no answer are missing from it. */
     public Decision decide(List<Member> members, long nowNanos, long patienceMillis) {
         List<List<String>> broken = members.stream()
@@ -75,7 +80,7 @@ public final class BrokenPath {
                 && members.size() == MONITORS
                 && nowNanos >= notBeforeNanos
                 && nowNanos - sinceNanos >= 1_000_000L * patienceMillis) {
-            // Its guests stay cut off from the other's OSDs.
+            // Its guests stay cut off from the other's OSDs, and must restart elsewhere.
             members.stream()
                     .filter(member -> pair.contains(member.name()))
                     .min(Comparator.comparingInt(Member::guests).thenComparing(Member::name))

@@ -8,6 +8,8 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
 import io.holdfast.core.Step;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.WithdrawnHosts;
+import io.holdfast.core.decision.recovery.StorageLoss;
 import io.holdfast.core.decision.detection.Lateness;
 import io.holdfast.core.decision.detection.SuspectProbing;
 import io.holdfast.core.decision.detection.Suspicions;
@@ -132,6 +134,10 @@ public final class Core {
                 turn.planDue = true;
             }
             case Event.CopiesRead read -> OnlyCopies.read(turn, read);
+            case Event.WithdrawalRead read -> {
+                WithdrawnHosts.read(turn, read);
+                StorageLoss.withdrawn(turn, read);
+            }
             case Event.PoolRead read -> SiteFailback.poolRead(turn, read);
             case Event.GuestProbed probed -> Services.probed(turn, probed);
             case Event.MoveFellBack fell -> MoveWays.fellBack(turn, fell);

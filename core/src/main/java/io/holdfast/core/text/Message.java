@@ -44,6 +44,7 @@ public enum Message implements Wording {
     SEEN_IO_ERROR,
     SEEN_NO_CARRIER,
     SEEN_STORAGE_SILENT,
+    SEEN_CEPH_WITHDRAWN,
     DEAD_POWER_OFF,
     DEAD_NO_SIGN,
 

@@ -1,8 +1,10 @@
 package io.holdfast.manager.ceph;
 
+import io.holdfast.core.Event;
 import io.holdfast.core.State;
 import io.holdfast.core.ceph.BrokenPath;
 import io.holdfast.core.ceph.DeadHosts;
+import io.holdfast.core.decision.placement.WithdrawnHosts;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -123,7 +126,7 @@ public final class CephMembers {
         List<String> subjects = new ArrayList<>();
         for (Pool pool : pools) {
             if (pool.state().leading()) {
-                Stream.of(Message.ALARM_CEPH_PATH, Message.ALARM_CEPH_WITHDRAWN, Message.ALARM_CEPH_KEY)
+                Stream.of(Message.ALARM_CEPH_PATH, Message.ALARM_CEPH_KEY)
                         .forEach(message -> subjects.add(subject(pool, message)));
                 pool.state().health().values().stream()
                         .filter(health -> !health.reporting())
@@ -147,7 +150,7 @@ public final class CephMembers {
                 .path()
                 .decide(members, workers.nanos(), state.cluster().settings().patienceMillis());
         alarm(pool, Message.ALARM_CEPH_PATH, decision.pair());
-        alarm(pool, Message.ALARM_CEPH_WITHDRAWN, first(answers, CephMember::getWithdrawn));
+        tellCore(pool, answers, decision);
         alarm(pool, Message.ALARM_CEPH_KEY, first(answers, CephMember::getKeyMissing));
         answers.forEach((host, said) -> {
             if (decision.orders().get(said.getName()) instanceof Boolean out
@@ -155,6 +158,26 @@ public final class CephMembers {
                 LOG.warn("{} can't {} Ceph: {}", host.name(), out ? "leave" : "rejoin", failed.reason());
             }
         });
+    }
+
+    private void tellCore(Pool pool, Map<Host, CephMember> answers, BrokenPath.Decision decision) {
+        for (var answer : answers.entrySet()) {
+            if (answer.getValue().getWithdrawn()) {
+                boolean cutOff = decision.pair().contains(answer.getValue().getName());
+                learn(pool, answer.getKey().id(), cutOff ? pool.memory().path().sinceNanos() : 0);
+                return;
+            }
+        }
+        if (WithdrawnHosts.any(pool.state(), pool.datastore().id())) {
+            learn(pool, null, 0);
+        }
+    }
+
+    private void learn(Pool pool, @Nullable HostId withdrawn, long cutOffSinceNanos) {
+        CephWatch.learn(
+                clusters,
+                pool.state(),
+                now -> new Event.WithdrawalRead(now, pool.datastore().id(), withdrawn, cutOffSinceNanos));
     }
 
     private static List<String> first(Map<Host, CephMember> answers, Predicate<CephMember> which) {

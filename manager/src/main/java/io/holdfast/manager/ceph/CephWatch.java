@@ -14,6 +14,7 @@ import io.holdfast.core.ceph.PoolRules;
 import io.holdfast.core.ceph.StorageHosts;
 import io.holdfast.core.decision.isolation.OnlyCopies;
 import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
@@ -115,6 +116,8 @@ public final class CephWatch {
             // Ceph may miss some data for a moment while its disks come back one by one.
             if (before != null && before.status() instanceof CephStatus last && last.getDataMissing()) {
                 copies.missing(datastore.name()).ifPresent(found::add);
+            } else if (before != null && before.status() instanceof CephStatus last && stands(last) && stands(status)) {
+                awaitedHost(state, datastore).ifPresent(found::add);
             }
             if (status.getSmall().getWitnessSilent()) {
                 found.add(new PoolRules.Breach(Message.ALARM_CEPH_WITNESS, List.of(datastore.name())));
@@ -132,11 +135,23 @@ public final class CephWatch {
         store(datastore.id(), status, disks, found);
     }
 
+    private static boolean stands(CephStatus status) {
+        return health(status).equals("fault");
+    }
+
+    /** While the disks with the old data are kept down, none of them can tell Ceph that data is missing. */
+    private static Optional<PoolRules.Breach> awaitedHost(State state, Datastore datastore) {
+        return OnlyCopies.of(state, datastore.id())
+                .filter(host -> !(state.health().get(host.id()) instanceof HostHealth health && health.reporting()))
+                .map(host ->
+                        new PoolRules.Breach(Message.ALARM_CEPH_OLD_DATA, List.of(datastore.name(), host.name())));
+    }
+
     private void tellCore(State state, DatastoreId id, CephStatus status) {
         boolean lost = status.getStretch().getSiteLost();
         if (status.hasStretch()
                 && lost != state.alarms().containsKey(Message.ALARM_CEPH_SITE.name() + "/" + id.value())) {
-            learn(state, now -> new Event.PoolRead(now, id, lost));
+            learn(clusters, state, now -> new Event.PoolRead(now, id, lost));
         }
     }
 
@@ -161,11 +176,11 @@ public final class CephWatch {
                     .map(Host::id)
                     .findFirst()
                     .orElse(null);
-            learn(state, now -> new Event.CopiesRead(now, id, host));
+            learn(clusters, state, now -> new Event.CopiesRead(now, id, host));
         }
     }
 
-    private void learn(State state, Function<Now, Event> event) {
+    static void learn(Clusters clusters, State state, Function<Now, Event> event) {
         clusters.all().stream()
                 .filter(loop -> loop.cluster().equals(state.cluster().id()))
                 .forEach(loop -> loop.learn(event::apply));
@@ -214,7 +229,7 @@ public final class CephWatch {
     /** Hosts are found by their addresses and by their names. */
     private void noteServing(State state, DatastoreId id, CephStatus status) {
         Set<HostId> serving = new HashSet<>();
-        if (status.getStorageHostIdsCount() == 0 && health(status).equals("fault")) {
+        if (status.getStorageHostIdsCount() == 0 && stands(status)) {
             // A pool that stands still tells no addresses, and Ceph knows a renamed host by its former name.
             serving.addAll(lastServing.getOrDefault(id, state.hosts().keySet()));
         }

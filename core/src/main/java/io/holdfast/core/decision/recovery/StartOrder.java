@@ -3,6 +3,7 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.WithdrawnHosts;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.DeviceStock;
 import io.holdfast.core.decision.placement.HostCapacity;
@@ -167,6 +168,7 @@ final class StartOrder {
                 || HostCapacity.whyNotEligible(turn, host) != null
                 || HostCapacity.tooOld(turn, vm).contains(hostId)
                 || !vm.datastores().stream().allMatch(datastore -> HostCapacity.examined(turn, hostId, datastore))
+                || vm.datastores().stream().anyMatch(datastore -> WithdrawnHosts.isOut(turn, hostId, datastore))
                 || (vm.hasPassthrough()
                         && !HostCapacity.capacity(turn, host).has(DeviceStock.demand(turn.stored(), vm)))
                 || SharedVolumes.running(turn, vm) != null

@@ -1,8 +1,10 @@
 package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.About;
+import io.holdfast.core.Event;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.HostCapacity;
+import io.holdfast.core.decision.placement.WithdrawnHosts;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.Datastore;
@@ -22,7 +24,7 @@ import java.util.function.Predicate;
  *
  * <pre>
  * no other host renews there, or the storage is full   nothing
- * no carrier or no path                                restart elsewhere after the patience
+ * no carrier, no path, or out of Ceph                  restart elsewhere after the patience
  * silent                                               restart elsewhere after storageWait
  * away again and again                                 restart elsewhere by {@link FlappingStorage}
  * </pre>
@@ -43,13 +45,18 @@ public final class StorageLoss {
             if (!fresh(turn, lease)
                     && !lease.legs().full()
                     && !turn.liveOn(host).isEmpty()
-                    && turn.health.values().stream()
-                            .anyMatch(other -> other.reporting()
-                                    && other.lease(lease.datastore()) instanceof LeaseStatus its
-                                    && fresh(turn, its))) {
+                    && servesAny(turn, lease.datastore())) {
                 judge(turn, host, lease);
             }
         }
+    }
+
+    private static boolean servesAny(StepDraft turn, DatastoreId datastore) {
+        return turn.health.values().stream()
+                .anyMatch(other -> other.reporting()
+                        && other.lease(datastore) instanceof LeaseStatus its
+                        && fresh(turn, its)
+                        && !WithdrawnHosts.isOut(turn, other.host(), datastore));
     }
 
     private static boolean fresh(StepDraft turn, LeaseStatus lease) {
@@ -70,22 +77,43 @@ public final class StorageLoss {
                         since,
                         (mayHangAlone(turn, lease) ? 2L : 1L) * turn.settings().storageWaitMillis(),
                         lease.nfs() == null ? 0 : NFS_REDIAL_MILLIS);
-        List<Vm> guests = new ArrayList<>();
-        for (VmId id : turn.liveOn(host)) {
-            Placement whole = turn.placement(id);
-            if (turn.vms().get(id) instanceof Vm vm && vm.writableDatastores().contains(lease.datastore())) {
-                if (whole.servingHost().equals(host)) {
-                    guests.add(vm);
-                } else if (noWay || silentLong) {
-                    LiveMigrations.callOff(turn, whole);
-                }
-            }
-        }
         Predicate<Vm> waited = vm -> silentLong
                 || FlappingStorage.holdsUp(turn, host, vm)
                 || (noWay && Patience.over(turn, since, turn.settings().patienceMillis(vm.ha())));
         Message seen = noWay ? Message.SEEN_NO_CARRIER : Message.SEEN_STORAGE_SILENT;
-        String name = turn.name(lease.datastore());
+        relocate(turn, host, lease.datastore(), noWay || silentLong, waited, seen);
+    }
+
+    /** Only a survey that has just found the path broken ends guests. The stored alarm outlasts the repair. */
+    public static void withdrawn(StepDraft turn, Event.WithdrawalRead read) {
+        long since = read.cutOffSinceNanos();
+        if (read.host() instanceof HostId host
+                && since != 0
+                && turn.leading
+                && WithdrawnHosts.isOut(turn, host, read.datastore())
+                && turn.health(host).reporting()
+                && servesAny(turn, read.datastore())) {
+            Predicate<Vm> waited =
+                    vm -> Patience.over(turn, since, turn.settings().patienceMillis(vm.ha()));
+            relocate(turn, host, read.datastore(), true, waited, Message.SEEN_CEPH_WITHDRAWN);
+        }
+    }
+
+    /** @param callOff also the moves towards this host end */
+    private static void relocate(
+            StepDraft turn, HostId host, DatastoreId datastore, boolean callOff, Predicate<Vm> waited, Message seen) {
+        List<Vm> guests = new ArrayList<>();
+        for (VmId id : turn.liveOn(host)) {
+            Placement whole = turn.placement(id);
+            if (turn.vms().get(id) instanceof Vm vm && vm.writableDatastores().contains(datastore)) {
+                if (whole.servingHost().equals(host)) {
+                    guests.add(vm);
+                } else if (callOff) {
+                    LiveMigrations.callOff(turn, whole);
+                }
+            }
+        }
+        String name = turn.name(datastore);
         if (!ForcedRelocation.begin(turn, host, guests, waited, seen, name).isEmpty()) {
             turn.tell(Message.HOST_VERDICT_STORAGE_LOST, About.of(host), turn.name(host), name);
         }

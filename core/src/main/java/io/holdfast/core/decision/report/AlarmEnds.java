@@ -77,7 +77,7 @@ public final class AlarmEnds {
             case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));
             case ALARM_DATASTORE_COPIES, ALARM_CEPH_SITE ->
                 !turn.datastores().containsKey(new DatastoreId(alarm.subject()));
-            case ALARM_CEPH_ONLY_COPY -> OnlyCopies.gone(turn, alarm.subject());
+            case ALARM_CEPH_ONLY_COPY, ALARM_CEPH_WITHDRAWN -> OnlyCopies.gone(turn, alarm.subject());
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));
             case ALARM_VM_LEFT_OUT -> leftOutEnded(turn, alarm);
             case ALARM_REPLICA_UNSETTLED -> !Settling.hasFailed(turn, new VmId(alarm.subject()));
