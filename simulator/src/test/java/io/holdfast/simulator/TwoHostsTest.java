@@ -3,6 +3,7 @@ package io.holdfast.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.holdfast.agent.rule.TwoHostRule;
 import io.holdfast.core.Change;
 import io.holdfast.core.Request;
 import io.holdfast.core.StoredState;
@@ -19,6 +20,7 @@ import io.holdfast.simulator.world.Trace;
 import io.holdfast.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +37,8 @@ class TwoHostsTest {
     @SuppressWarnings("NullAway.Init")
     private World world;
 
+    private ProductRules rules = ProductRules.REAL;
+
     /** @param withArray the VMs lie on an array, and the Ceph is a second datastore */
     private void build(long seed, boolean withArray) {
         Settings roomy = Settings.of(HOSTS, VMS, ClusterSettings.DEFAULT.lease());
@@ -45,7 +49,7 @@ class TwoHostsTest {
         start = start.apply(new Change.PutDatastore(new Datastore(
                 pool.id(), pool.name(), new Datastore.Location.Ceph("fsid", List.of("monitor"), "p", "user", "key"))));
         world = new World(
-                settings, seed, start, Invariants.all(), new Trace(true), ProductRules.REAL, World.Behaviour.HEALTHY);
+                settings, seed, start, Invariants.all(), new Trace(true), rules, World.Behaviour.HEALTHY);
         world.hosts().forEach(host -> host.powerOn(world.dice().between(0, SECOND)));
         world.managers().forEach(manager -> manager.powerOn(manager.index == seed % 2 ? SECOND : 2 * SECOND));
         pass(10);
@@ -130,6 +134,51 @@ class TwoHostsTest {
         world.ceph.mend();
         pass(90);
         world.settled();
+    }
+
+    /** Gives the seconds for which the winner has had its storage, after the failover and without a manager. */
+    private int splitFor25Minutes(int winner, boolean loserReboots) {
+        build(winner, false);
+        List<SimProcess> spared = guests(winner);
+        link(true);
+        world.ceph.split(winner, PAUSE_SECONDS * SECOND);
+        allRunSoonOn(winner, spared);
+        world.managers().forEach(SimManager::powerOff);
+        if (loserReboots) {
+            host(1 - winner).reset("a person reboots it");
+        }
+        pass(60);
+        int seconds = 0;
+        for (; seconds < 1500 && world.storages().getFirst().reachable(winner); seconds++) {
+            pass(1);
+        }
+        return seconds;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,false", "1,true"})
+    void theChosenHostWritesForAsLongAsTheSplitLastsAndTheOtherReturnsAfterIt(int winner, boolean loserReboots) {
+        assertThat(splitFor25Minutes(winner, loserReboots)).isEqualTo(1500);
+        assertThat(guests(winner)).hasSize(VMS);
+
+        link(false);
+        world.ceph.mend();
+        world.managers().forEach(manager -> manager.powerOn(SECOND));
+        pass(120);
+        world.settled();
+        assertThat(world.database.stored().alarms()).doesNotContainKey(onlyCopyOn(winner, "ds1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,480,540", "true,0,0"})
+    void unlessTheLoserIsKeptOutThePoolStopsAfterCephsTimerOrAReboot(boolean loserReboots, int least, int most) {
+        rules = new ProductRules() {
+            @Override
+            public Set<String> keptOut(TwoHostRule rule, List<TwoHostRule.Side> sides, boolean reached, long now) {
+                return Set.of();
+            }
+        };
+        assertThat(splitFor25Minutes(0, loserReboots)).isBetween(least, most);
     }
 
     @ParameterizedTest

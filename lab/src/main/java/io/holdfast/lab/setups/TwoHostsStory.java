@@ -17,6 +17,9 @@ public final class TwoHostsStory extends SetupStory {
     /** Longer than the patience, so that a restart that the fault would cause has come. */
     private static final long WATCH_MILLIS = 20_000;
 
+    /** For this long an OSD that Ceph has given up waits for its peers, and then starts. Ceph's own is ten minutes. */
+    private static final long MARKDOWN_SECONDS = 30;
+
     @Override
     Setup setup() {
         return Setup.TWO;
@@ -103,6 +106,7 @@ public final class TwoHostsStory extends SetupStory {
     private String split(ReferenceCluster cluster, SetupGuests guests) {
         calm(cluster, guests);
         String leader = cluster.leader();
+        cluster.first().type("ceph config set osd osd_max_markdown_period " + MARKDOWN_SECONDS);
         long began = SetupGuests.now();
         cluster.hypervisors().forEach(host -> host.isolate(true));
         cluster.await(
@@ -113,11 +117,13 @@ public final class TwoHostsStory extends SetupStory {
         boolean firstWon = guests.timeline(cluster.first()).bootsAfter(began).isEmpty();
         DebianServer winner = cluster.hypervisors().get(firstWon ? 0 : 1);
         String result = failedOver(guests, cluster.hypervisors().get(firstWon ? 1 : 0), winner, began, "split");
-        Waiting.pause(WATCH_MILLIS);
+        Waiting.pause(1000 * MARKDOWN_SECONDS + WATCH_MILLIS);
         guests.awaitWrites();
         requireNoRestart(guests, winner, began);
         figures.put("splitLeaderFollowed", !winner.name().equals(leader));
         cluster.hypervisors().forEach(host -> host.isolate(false));
+        cluster.awaitWell();
+        cluster.first().type("ceph config rm osd osd_max_markdown_period");
         return result + "; " + leader + " led, and Ceph chose " + winner.name();
     }
 

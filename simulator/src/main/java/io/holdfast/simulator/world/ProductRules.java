@@ -3,6 +3,7 @@ package io.holdfast.simulator.world;
 import io.holdfast.agent.rule.LeaseRule;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.rule.ObserverRule;
+import io.holdfast.agent.rule.TwoHostRule;
 import io.holdfast.agent.rule.WitnessRule;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
@@ -22,6 +23,7 @@ import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.protocol.site.Reliance;
 import io.holdfast.protocol.site.Standing;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +117,11 @@ public class ProductRules {
     /** The observer's own storage leg held. */
     public boolean observerHeld(LeaseRule rule, long nowNanos) {
         return rule.storageHeld(nowNanos);
+    }
+
+    /** Which of a Ceph's two hosts are to keep their OSDs down. */
+    public Set<String> keptOut(TwoHostRule rule, List<TwoHostRule.Side> sides, boolean reached, long nowNanos) {
+        return rule.keptOut(sides, reached, nowNanos);
     }
 
     /** May a command of this epoch be obeyed. */

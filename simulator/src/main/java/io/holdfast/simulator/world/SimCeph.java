@@ -1,5 +1,6 @@
 package io.holdfast.simulator.world;
 
+import io.holdfast.agent.rule.TwoHostRule;
 import io.holdfast.core.Event;
 import io.holdfast.core.ceph.CurrentCopies;
 import io.holdfast.core.ceph.PoolDisk;
@@ -13,16 +14,31 @@ import java.util.TreeSet;
 /**
  * A Ceph whose monitors and disks are on the first three hosts, or on two hosts with a witness. It pauses when one of
  * them goes off, until its peers have given it up, and it stands still without a majority. Of two hosts, one that was
- * away has old data until it has caught up, and serves nothing without the other.
+ * away has old data until it has caught up, and serves nothing without the other. If its OSDs start while
+ * the two do not reach each other, the pool stands still until they do.
  */
 public final class SimCeph {
     private static final int SERVERS = 3;
     private static final int NOBODY = -1;
     private static final long SECOND = 1_000_000_000L;
 
+    /** Ceph's osd_max_markdown_period: an OSD that was marked down waits this long for its peers, and then starts. */
+    private static final long MARKDOWN_PERIOD = 600 * SECOND;
+
+    private static final long AGENTS_LOOK = 4 * SECOND;
+
     private final World world;
     private final List<SimStorage> pools;
     private final Set<Integer> lost = new TreeSet<>();
+    private final List<TwoHostRule> agentsRules = List.of(new TwoHostRule(), new TwoHostRule());
+
+    /** The hosts with the flag noup, by their index. */
+    private Set<String> keptOut = Set.of();
+
+    /** Each host may have written without the other. */
+    private boolean diverged;
+
+    private int splits;
     private int behind = NOBODY;
     private int cutOff = NOBODY;
     private int stopped = NOBODY;
@@ -38,6 +54,7 @@ public final class SimCeph {
         this.pools = pools;
         if (small()) {
             world.at(10 * SECOND, this::tellLeader);
+            world.at(AGENTS_LOOK, this::agentsLook);
         }
     }
 
@@ -55,13 +72,15 @@ public final class SimCeph {
     }
 
     void off(SimHost host) {
-        if (servedBy(host) && lost.add(host.index)) {
+        boolean givenUp = cutOff == host.index && behind == host.index;
+        if (servedBy(host) && lost.add(host.index) && !givenUp) {
             pause(world.dice().between(5 * SECOND, 25 * SECOND));
         }
     }
 
     void booted(SimHost host) {
         if (lost.remove(host.index)) {
+            startOsds(host.index);
             cameBack();
         }
     }
@@ -71,11 +90,51 @@ public final class SimCeph {
         cutOff = 1 - winner;
         cut(world.hosts.get(cutOff), true);
         pause(pauseNanos);
+        int split = ++splits;
+        world.at(world.now() + pauseNanos + MARKDOWN_PERIOD, () -> {
+            if (split == splits && !lost.contains(1 - winner)) {
+                startOsds(1 - winner);
+            }
+        });
+    }
+
+    /** They reach the witness, and accuse the other host's. */
+    private void startOsds(int host) {
+        if (cutOff == host && behind == host && !isKeptOut(host)) {
+            diverged = true;
+            judge();
+        }
+    }
+
+    private boolean isKeptOut(int host) {
+        return keptOut.contains(String.valueOf(host));
+    }
+
+    private void agentsLook() {
+        world.at(world.now() + AGENTS_LOOK, this::agentsLook);
+        for (SimHost host : world.hosts) {
+            if (!lost.contains(host.index) && host.agent().works()) {
+                List<TwoHostRule.Side> sides = List.of(side(0), side(1));
+                boolean reached = cutOff == NOBODY && lost.isEmpty() && (away(0) || away(1));
+                Set<String> before = keptOut;
+                keptOut = world.rules.keptOut(agentsRules.get(host.index), sides, reached, world.now());
+                if (!keptOut.containsAll(before)) {
+                    cameBack();
+                }
+            }
+        }
+    }
+
+    /** The host that is behind went down in map 1, in which the other served. Any other loss came later. */
+    private TwoHostRule.Side side(int host) {
+        return new TwoHostRule.Side(
+                String.valueOf(host), !away(host), behind == host ? 1 : 2, behind == 1 - host ? 1 : 0, isKeptOut(host));
     }
 
     public void mend() {
         cut(world.hosts.get(cutOff), false);
         cutOff = NOBODY;
+        diverged = false;
         cameBack();
     }
 
@@ -116,11 +175,11 @@ public final class SimCeph {
     }
 
     private boolean away(int host) {
-        return lost.contains(host) || cutOff == host || stopped == host;
+        return lost.contains(host) || cutOff == host || stopped == host || isKeptOut(host);
     }
 
     private void judge() {
-        boolean stands = small() ? (away(0) && away(1)) || (behind != NOBODY && away(1 - behind)) : lost.size() > 1;
+        boolean stands = small() ? diverged || (away(0) && away(1)) || (behind != NOBODY && away(1 - behind)) : lost.size() > 1;
         if (stands != standing) {
             standing = stands;
             stall(stands);

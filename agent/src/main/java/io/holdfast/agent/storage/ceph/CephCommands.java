@@ -33,6 +33,7 @@ public final class CephCommands implements Runnable {
     private final Predicate<String> vmsAlive;
     private final Predicate<String> wantsLease;
     private final StorageHost storageHost = new StorageHost();
+    private final TwoHostWatch twoHosts = new TwoHostWatch();
     private final LocalDisks localDisks = new LocalDisks();
     private final List<File> abandonedUploads = new ArrayList<>(Spool.waiting());
 
@@ -97,6 +98,7 @@ public final class CephCommands implements Runnable {
             while (true) {
                 Thread.sleep(LOOK_MILLIS);
                 storageHost.rejoinIfForgotten(System.nanoTime());
+                twoHosts.lookIfDue(System.nanoTime());
                 if (welcome.get().getDatastoresList().stream().anyMatch(Datastore::hasCeph)) {
                     abandonedUploads.removeIf(upload -> upload.delete() || !upload.exists());
                 }

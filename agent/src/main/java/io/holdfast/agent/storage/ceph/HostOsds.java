@@ -37,6 +37,11 @@ record HostOsds(Map<Integer, String> addresses, boolean spare) {
         return new HostOsds(addresses, left >= pool.get("min_size").getAsInt());
     }
 
+    /** Sets or clears the host's flag {@code noup}. It does nothing to an OSD that is up. */
+    static void keepDown(Rados rados, String host, boolean down) throws IOException {
+        rados.ask(down ? "osd set-group" : "osd unset-group", Map.of("flags", "noup", "who", List.of(host)));
+    }
+
     void requireSpare() throws IOException {
         if (!spare) {
             throw new IOException("without that host the pool would have fewer replicas than its min_size");

@@ -8,10 +8,6 @@ import io.holdfast.protocol.agent.CephRequest;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -36,13 +32,8 @@ final class StorageHost {
     /** Tells our flag from a person's, also after a boot. It holds the monitors' addresses. */
     private static final Path WITHDRAWN = Path.of("/etc/ceph/holdfast-withdrawn");
 
-    private static final int MONITOR_PORT = 3300;
     private static final int ANSWER_SECONDS = 5;
     private static final int QUICK_MILLIS = 100;
-
-    /** Long enough for a second SYN. */
-    private static final int THOROUGH_MILLIS = 1500;
-
     private static final long LOOK_MILLIS = 50;
     private static final long ELECTION_NANOS = 6_000_000_000L;
     private static final long ORDER_NANOS = 30_000_000_000L;
@@ -97,7 +88,7 @@ final class StorageHost {
                 .setWithdrawn(Files.exists(WITHDRAWN))
                 .setKeyMissing(!Files.exists(KEY));
         status.addresses().forEach((name, address) -> {
-            if (!name.equals(monitor.name()) && !answers(address, THOROUGH_MILLIS)) {
+            if (!name.equals(monitor.name()) && !MonitorPort.answers(address, MonitorPort.THOROUGH_MILLIS)) {
                 member.addUnreached(name);
             }
         });
@@ -146,7 +137,7 @@ final class StorageHost {
             HostOsds osds = HostOsds.read(rados, monitor.name());
             if (!osds.addresses().isEmpty()) {
                 osds.requireSpare();
-                rados.ask("osd set-group", Map.of("flags", "noup", "who", List.of(monitor.name())));
+                HostOsds.keepDown(rados, monitor.name(), true);
                 osds.markDown(rados);
             }
         }
@@ -171,7 +162,7 @@ final class StorageHost {
 
     private static void allowOsds(String host) throws IOException {
         try (Rados rados = connect(Files.readAllLines(WITHDRAWN))) {
-            rados.ask("osd unset-group", Map.of("flags", "noup", "who", List.of(host)));
+            HostOsds.keepDown(rados, host, false);
         }
     }
 
@@ -187,28 +178,18 @@ final class StorageHost {
         }
     }
 
-    private static Rados connect(Collection<String> addresses) throws IOException {
+    static Rados connect(Collection<String> addresses) throws IOException {
         CephPool.Builder pool = CephPool.newBuilder()
                 .setPool(POOL)
                 .setUser("holdfast-agent")
                 .setKey(Files.readString(KEY).strip());
-        addresses.forEach(address -> pool.addMonitors(address + ":" + MONITOR_PORT));
+        addresses.forEach(address -> pool.addMonitors(address + ":" + MonitorPort.NUMBER));
         return Rados.connect(pool.build(), ANSWER_SECONDS);
     }
 
     private static void requireSilent(String address) throws IOException {
-        if (answers(address, QUICK_MILLIS)) {
+        if (MonitorPort.answers(address, QUICK_MILLIS)) {
             throw new IOException(address + " still answers on Ceph's network");
-        }
-    }
-
-    /** A refusal comes from a living host too. Ceph notices a dead daemon on such a host at once. */
-    private static boolean answers(String address, int millis) {
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(address, MONITOR_PORT), millis);
-            return true;
-        } catch (IOException e) {
-            return e instanceof ConnectException;
         }
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Three hosts with a real monitor and a real OSD each. The tests build on each other. */
+/** Three hosts with a real monitor and a real OSD each, and then two with a witness. The tests build on each other. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BuiltCephTest {
@@ -35,13 +36,17 @@ class BuiltCephTest {
     private Process world;
 
     @BeforeAll
-    void build() throws Exception {
+    void buildThreeHosts() throws Exception {
+        build("", List.of(2, 3));
+    }
+
+    private void build(String shape, List<Integer> withAgent) throws Exception {
         world = new ProcessBuilder(
-                        "unshare", "--net", "--pid", "--fork", "--mount-proc", "--kill-child=KILL", SCRIPT, "build")
+                        "unshare", "--net", "--pid", "--fork", "--mount-proc", "--kill-child=KILL", SCRIPT, "build", shape)
                 .redirectErrorStream(true)
                 .start();
         assertThat(answer(world)).isEqualTo("ready");
-        for (int host : List.of(2, 3)) {
+        for (int host : withAgent) {
             agents.put(
                     host,
                     begin(
@@ -189,5 +194,49 @@ class BuiltCephTest {
         assertThat(order(2, "withdraw: false")).startsWith("DONE");
         assertThat(survey(2).getWithdrawn()).isFalse();
         done(3, "write");
+    }
+
+    /** No manager takes part. Ceph's two timers for an OSD that is down take 30 s here, in place of ten minutes. */
+    @Test
+    @Order(6)
+    void ofTwoHostsThatLoseEachOtherOneWritesUntilThePathIsMended() throws Exception {
+        end();
+        build("two", List.of(1, 2));
+        done(1, "run");
+        done(2, "run");
+        run("apart 1 2 on");
+        int loser = Integer.parseInt(run("kept_out").strip());
+        int survivor = 3 - loser;
+        writesAlone(survivor, 40);
+        run("restart " + loser);
+        writesAlone(survivor, 25);
+        run("restart " + survivor);
+        writesAlone(survivor, 0);
+
+        run("frames " + loser + " 1000");
+        run("apart 1 2 off");
+        writesAlone(survivor, 20);
+        run("frames " + loser + " 1500");
+        run("whole");
+        done(loser, "write");
+        assertThat(run("ceph osd dump -f json")).doesNotContain("noup");
+    }
+
+    @Test
+    @Order(7)
+    void aPoolOnMoreThanEightDisksGetsItsPlacementGroupsAtOnce() throws Exception {
+        for (int disks = 5; disks <= 9; disks++) {
+            run("ceph osd new " + UUID.randomUUID());
+            run("product 1 spread_pool");
+            assertThat(run("ceph osd pool get holdfast bulk")).contains("bulk: " + (disks > 8));
+        }
+    }
+
+    private void writesAlone(int host, int seconds) throws Exception {
+        long end = System.nanoTime() + seconds * 1_000_000_000L;
+        do {
+            done(host, "write");
+            assertThat(run("ceph osd dump")).contains("osd." + host + " up", "osd." + (3 - host) + " down");
+        } while (System.nanoTime() < end);
     }
 }

@@ -37,6 +37,7 @@ final class StorageHostProcess {
                             client.write("object" + object, 0, new byte[512]);
                         }
                     }
+                    case "run" -> Thread.ofPlatform().daemon().start(commands);
                     case "restart, and wait a minute" ->
                         new StorageHost().rejoinIfForgotten(System.nanoTime() + 60_000_000_000L);
                     default -> {
