@@ -99,13 +99,17 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                 () -> watchdog.path().isEmpty() ? 0 : welcome.getLease().getWatchdogMillis(),
                 host.bootNanos());
         trial = new WatchdogTrial(host, watchdog, feeder, () -> runs.all().isEmpty(), this::changed);
-        // Either loop will do: to park hundreds of VMs may keep the first one busy for seconds.
         sign = new SignOfLife(
                 SignOfLife.at(bmcPath),
                 () -> welcome,
                 () -> board.agent().getAnsweredNanos(),
-                () -> fence.passes() + feeder.passes(),
+                this::passes,
                 host.bootNanos());
+    }
+
+    /** Grows while the keeper works. Either loop will do: to park hundreds of VMs keeps the first one busy. */
+    long passes() {
+        return fence.passes() + feeder.passes();
     }
 
     /** Returns when everything runs. */

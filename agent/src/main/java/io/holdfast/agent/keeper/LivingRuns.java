@@ -1,5 +1,6 @@
 package io.holdfast.agent.keeper;
 
+import java.util.TreeSet;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
@@ -115,10 +116,10 @@ final class LivingRuns implements Runnable {
         return ended().stream().filter(run -> !written.contains(run.vmId())).collect(Collectors.toSet());
     }
 
-    /** Before a kill, which takes the sockets along. */
+    /** Before a kill, which takes the sockets along. The run must name {@link #withAllDatastores all its datastores}. */
     void disconnect(GuardedRun run) {
         if (run.getProcess().getPid() != 0) {
-            sockets.resetIfPossible(run.getProcess(), Drivers.ports(welcome.get(), datastores(run)));
+            sockets.resetIfPossible(run.getProcess(), Drivers.ports(welcome.get(), run.getDatastoresList()));
         }
     }
 
@@ -127,19 +128,30 @@ final class LivingRuns implements Runnable {
         dying.prepare(run.getProcess());
     }
 
-    /** Kills the process of a run, if it has one. */
+    /** Kills the process of a run, if it has one. The run must name all its datastores. */
     void kill(GuardedRun run) {
         if (run.getProcess().getPid() != 0) {
-            dying.kill(run.getProcess(), Drivers.writesNoFile(welcome.get(), datastores(run)));
+            dying.kill(run.getProcess(), Drivers.writesNoFile(welcome.get(), run.getDatastoresList()));
         }
     }
 
-    /** The command line does not name a datastore that a disk has moved to. */
-    List<String> datastores(GuardedRun run) {
-        return Stream.concat(
-                        Stream.of(run),
-                        all().stream().filter(each -> RunId.of(each).equals(RunId.of(run))))
-                .flatMap(each -> each.getDatastoresList().stream())
+    /**
+     * Adds to each of these runs the datastores that another listing of it names. The command line does not name one
+     * that a disk has moved to.
+     */
+    List<GuardedRun> withAllDatastores(List<GuardedRun> runs) {
+        if (runs.isEmpty()) {
+            return runs;
+        }
+        Map<RunId, Set<String>> named = new HashMap<>();
+        Stream.concat(runs.stream(), all().stream())
+                .forEach(run -> named.computeIfAbsent(RunId.of(run), _ -> new TreeSet<>())
+                        .addAll(run.getDatastoresList()));
+        return runs.stream()
+                .map(run -> run.toBuilder()
+                        .clearDatastores()
+                        .addAllDatastores(named.getOrDefault(RunId.of(run), Set.of()))
+                        .build())
                 .toList();
     }
 
@@ -217,15 +229,13 @@ final class LivingRuns implements Runnable {
         synchronized (this) {
             found.stream().filter(run -> harmless.contains(run.getProcess())).forEach(exited::add);
         }
-        try {
-            for (GuardedRun run : exited) {
-                if (!queued.remain(run)) {
-                    exited.remove(run);
-                    remove(run);
-                }
-            }
-        } catch (IOException e) {
-            LOG.error("can't tell whether the kernel holds writes of a dead VM; it's tried again", e);
+        List<IOException> failures = new ArrayList<>();
+        for (GuardedRun run : queued.ended(List.copyOf(exited), (_, failure) -> failures.add(failure))) {
+            exited.remove(run);
+            remove(run);
+        }
+        if (!failures.isEmpty()) {
+            LOG.error("can't tell whether the kernel holds writes of a dead VM; it's tried again", failures.getFirst());
         }
         forgetWithdrawn();
     }

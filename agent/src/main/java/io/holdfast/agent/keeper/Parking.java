@@ -1,5 +1,16 @@
 package io.holdfast.agent.keeper;
 
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.io.UncheckedIOException;
+import java.util.function.BiConsumer;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.nio.file.Path;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.agent.system.DyingProcesses;
@@ -33,6 +44,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Parking {
     private static final Logger LOG = LoggerFactory.getLogger(Parking.class);
+    /** They have real-time priority, and a guest's threads need the other processors to reach the freezer. */
+    private static final int THREADS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 16);
 
     /** @param sinceNanos when this keeper began to freeze it */
     private record Entry(GuardedRun run, boolean parked, long sinceNanos) {
@@ -40,6 +53,9 @@ final class Parking {
             return new FrozenProcess(run.getProcess().getPid(), run.getProcess().getStartTicks());
         }
     }
+
+    /** Of a process that stood still before its connections were reset. It holds while the process stays frozen. */
+    private record Silenced(FrozenProcess.Descriptors open, List<Path> devices) {}
 
     private final Supplier<Welcome> welcome;
     private final StorageSockets sockets;
@@ -49,6 +65,9 @@ final class Parking {
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<ProcessId, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<ProcessId, Silenced> silenced = new HashMap<>();
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Thread.ofPlatform().daemon().name("parking").factory());
 
     /** {@code post} publishes {@link #list}. {@code former} is the list of the keeper before. */
     Parking(
@@ -64,13 +83,13 @@ final class Parking {
         queued = new QueuedWrites(welcome, sockets, QueuedWrites.ofKernel(nfs));
         this.post = post;
         this.bootNanos = bootNanos;
+        threads.allowCoreThreadTimeOut(true);
         former.forEach(each -> put(each.getRun(), each.getParked()));
     }
 
     private void put(GuardedRun run, boolean parked) {
-        Entry entry = new Entry(run, parked, bootNanos.getAsLong());
-        entries.put(run.getProcess(), entry);
-        files.forget(entry.process());
+        entries.put(run.getProcess(), new Entry(run, parked, bootNanos.getAsLong()));
+        forgetProof(run.getProcess());
     }
 
     List<FrozenRun> list() {
@@ -114,90 +133,153 @@ final class Parking {
         return run.getProcess().getPid() != 0 && Drivers.writesNoFile(welcome.get(), others);
     }
 
-    /**
-     * Takes the next step with each of these runs. Gives those that can't be parked, and must be killed.
-     *
-     * @param proven is told first of each of those whose writes have ended
-     */
-    List<GuardedRun> park(List<GuardedRun> runs, Consumer<GuardedRun> proven) {
+    /** Lists these runs, and freezes them all. Gives those that can't be frozen, and must be killed. */
+    List<GuardedRun> freeze(List<GuardedRun> runs) {
         runs.stream()
                 .filter(run -> !holds(run))
                 .forEach(run -> put(run.toBuilder().clearWake().build(), false));
         post.run();
-        List<GuardedRun> failed = new ArrayList<>();
-        List<String> troubles = new ArrayList<>();
-        List<GuardedRun> done = new ArrayList<>();
-        // All are frozen before the first is looked at.
+        Map<GuardedRun, IOException> failed = new LinkedHashMap<>();
         for (GuardedRun run : runs) {
+            ProcessId process = run.getProcess();
             try {
-                Freezer.freeze(run.getProcess().getPid(), run.getProcess().getStartTicks());
-            } catch (IOException e) {
-                failed.add(run);
-                troubles.add(run.getVmId() + ": " + e);
-            }
-        }
-        for (GuardedRun run : runs) {
-            Entry entry = entries.get(run.getProcess());
-            if (entry == null || failed.contains(run)) {
-                continue;
-            }
-            try {
-                if (!quiet(entry)) {
-                    continue;
-                }
-                if (run.getParkable() && entry.run().getParkable()) {
-                    put(entry.run(), true);
-                    done.add(run);
-                } else {
-                    proven.accept(run);
-                    failed.add(run);
+                if (!silenced.containsKey(process) || !Freezer.frozen(process.getPid(), process.getStartTicks())) {
+                    forgetProof(process);
+                    Freezer.freeze(process.getPid(), process.getStartTicks());
                 }
             } catch (IOException e) {
-                if (overdue(entry)) {
-                    failed.add(run);
-                    troubles.add(run.getVmId() + ": " + e);
-                }
+                failed.put(run, e);
             }
         }
-        post.run();
-        if (!done.isEmpty() || !troubles.isEmpty()) {
-            // A log can hang, and the failed ones are not killed yet.
-            Thread.ofPlatform().daemon().name("parking-log").start(() -> {
-                done.forEach(run -> LOG.warn("VM {} run {} is parked: a lease is lost", run.getVmId(), run.getRun()));
-                troubles.forEach(trouble -> LOG.warn("a VM can't be parked: {}", trouble));
-            });
-        }
-        return failed;
+        log(List.of(), failed);
+        return List.copyOf(failed.keySet());
     }
 
     /**
-     * False while the kernel still holds a write. A kill would not end that write sooner, so the run stays frozen, and
-     * the watchdog goes hungry as for a killed one.
+     * Takes the next step of the proof with each of these frozen runs. Gives those that can't be parked, and must be
+     * killed. The watchdog goes hungry meanwhile, so what concerns the whole host is asked once for all runs.
      *
-     * @throws IOException it can't be told, or a kill may help
+     * @param proven is told first of each of those whose writes have ended
      */
-    private boolean quiet(Entry entry) throws IOException {
-        FrozenProcess process = entry.process();
-        boolean still = process.still();
-        sockets.reset(
-                entry.run().getProcess(),
-                Drivers.ports(welcome.get(), entry.run().getDatastoresList()));
-        process.resetConnections();
-        boolean drained = FrozenProcess.drained(entry.run().getParkable() ? process.devices() : process.blockDevices());
+    List<GuardedRun> prove(List<GuardedRun> runs, Consumer<GuardedRun> proven) {
+        Map<GuardedRun, IOException> troubles = new LinkedHashMap<>();
+        BiConsumer<GuardedRun, IOException> unknown = (run, failure) -> {
+            if (entries.get(run.getProcess()) instanceof Entry entry && overdue(entry)) {
+                troubles.put(run, failure);
+            }
+        };
+        silenceAll(runs, unknown);
+        FileWrites.Mounts mounts = new FileWrites.Mounts();
+        Map<ProcessId, GuardedRun> asked = new HashMap<>();
+        List<GuardedRun> quiet = new ArrayList<>();
+        for (GuardedRun run : runs) {
+            asked.put(run.getProcess(), run);
+            try {
+                if (entries.get(run.getProcess()) instanceof Entry entry && quiet(entry, mounts)) {
+                    quiet.add(entry.run());
+                }
+            } catch (IOException e) {
+                unknown.accept(run, e);
+            }
+        }
+        List<GuardedRun> failed = new ArrayList<>();
+        List<GuardedRun> done = new ArrayList<>();
+        for (GuardedRun listed : queued.ended(quiet, unknown)) {
+            GuardedRun run = asked.getOrDefault(listed.getProcess(), listed);
+            if (run.getParkable() && listed.getParkable()) {
+                put(listed, true);
+                done.add(run);
+            } else {
+                proven.accept(run);
+                failed.add(run);
+            }
+        }
+        post.run();
+        log(done, troubles);
+        failed.addAll(troubles.keySet());
+        return failed;
+    }
+
+    /** A log can hang, and the failed ones are not killed yet. */
+    private static void log(List<GuardedRun> parked, Map<GuardedRun, IOException> failed) {
+        if (!parked.isEmpty() || !failed.isEmpty()) {
+            Thread.ofPlatform().daemon().name("parking-log").start(() -> {
+                parked.forEach(run -> LOG.warn("VM {} run {} is parked: a lease is lost", run.getVmId(), run.getRun()));
+                failed.forEach((run, why) -> LOG.warn("a VM can't be parked: {}: {}", run.getVmId(), why.toString()));
+            });
+        }
+    }
+
+    /**
+     * Whether no thread, device or file has a write of the run. While one has, a kill would not end that write sooner.
+     * So the run stays frozen, and the watchdog goes hungry as for a killed one.
+     *
+     * @throws IOException it can't be told
+     */
+    private boolean quiet(Entry entry, FileWrites.Mounts mounts) throws IOException {
+        ProcessId process = entry.run().getProcess();
         List<Datastore> exports = nfs.among(entry.run().getDatastoresList());
-        if (!still && !onBlockDevice(entry.run()) && exports.isEmpty() && process.stuck()) {
-            throw new IOException("a thread does not come back from the kernel");
+        boolean quiet = silenced.get(process) instanceof Silenced(FrozenProcess.Descriptors open, List<Path> devices)
+                && FrozenProcess.drained(devices)
+                && (exports.isEmpty() || !files.remain(open, exports, mounts))
+                // A kill may have taken its descriptors away while they were listed.
+                && !QemuProcesses.dying(process.getPid());
+        if (!quiet) {
+            queued.forget(process);
         }
-        if (!still) {
-            files.forget(process);
+        return quiet;
+    }
+
+    /** Each run costs hundreds of system calls. A host with more guests has more processors, so these share the work. */
+    private void silenceAll(List<GuardedRun> runs, BiConsumer<GuardedRun, IOException> unknown) {
+        Map<GuardedRun, CompletableFuture<Optional<Silenced>>> begun = new LinkedHashMap<>();
+        for (GuardedRun run : runs) {
+            if (!silenced.containsKey(run.getProcess()) && entries.get(run.getProcess()) instanceof Entry entry) {
+                begun.put(run, CompletableFuture.supplyAsync(() -> silence(entry), threads));
+            }
         }
-        boolean writes = !still || !drained || (!exports.isEmpty() && files.remain(process, exports));
-        // A kill may have taken its descriptors away while they were listed.
-        if (writes || QemuProcesses.dying(process.pid())) {
-            queued.forget(entry.run().getProcess());
-            return false;
+        // None may go on behind this thread's back: its run could be woken meanwhile.
+        CompletableFuture.allOf(begun.values().toArray(CompletableFuture<?>[]::new))
+                .exceptionally(_ -> null)
+                .join();
+        begun.forEach((run, result) -> {
+            if (result.state() == Future.State.SUCCESS) {
+                result.resultNow().ifPresent(done -> silenced.put(run.getProcess(), done));
+            } else {
+                Throwable failure = result.exceptionNow();
+                unknown.accept(run, failure instanceof UncheckedIOException e ? e.getCause() : new IOException(failure));
+            }
+        });
+    }
+
+    /**
+     * Resets the run's connections. Empty: a thread was still in a system call, so that is not final.
+     *
+     * @throws UncheckedIOException it can't be told, or a kill may help
+     */
+    private Optional<Silenced> silence(Entry entry) {
+        GuardedRun run = entry.run();
+        FrozenProcess process = entry.process();
+        try {
+            boolean still = process.still();
+            FrozenProcess.Descriptors open = process.descriptors();
+            sockets.reset(open, Drivers.ports(welcome.get(), run.getDatastoresList()));
+            open.resetConnections();
+            List<Path> devices = run.getParkable() ? open.devices() : open.blockDevices();
+            if (!still && !onBlockDevice(run) && nfs.among(run.getDatastoresList()).isEmpty() && process.stuck()) {
+                throw new IOException("a thread does not come back from the kernel");
+            }
+            return still ? Optional.of(new Silenced(open, devices)) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return !queued.remain(entry.run());
+    }
+
+    /** The process may have run since, or is of no interest any more. */
+    private void forgetProof(ProcessId process) {
+        silenced.remove(process);
+        files.forget(new FrozenProcess(process.getPid(), process.getStartTicks()));
+        queued.forget(process);
     }
 
     private boolean onBlockDevice(GuardedRun run) {
@@ -223,8 +305,7 @@ final class Parking {
                         .map(GuardedRun::getProcess)
                         .noneMatch(entry.run().getProcess()::equals)) {
                     entries.remove(entry.run().getProcess());
-                    files.forget(process);
-                    queued.forget(entry.run().getProcess());
+                    forgetProof(entry.run().getProcess());
                 }
             } else if (entry.parked()
                     && !Freezer.frozen(process.pid(), process.startTicks())

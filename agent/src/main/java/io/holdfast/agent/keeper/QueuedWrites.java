@@ -1,5 +1,11 @@
 package io.holdfast.agent.keeper;
 
+import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
+import java.util.Collections;
+import java.util.Set;
+import java.util.List;
+import java.util.ArrayList;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.system.WaitingPackets;
@@ -29,6 +35,8 @@ final class QueuedWrites {
         void run() throws IOException;
     }
 
+    private record Waiting(GuardedRun run, boolean heldPackets, Future<Boolean> flush) {}
+
     private final Supplier<Welcome> welcome;
     private final Flush flush;
     private final StorageSockets sockets;
@@ -51,38 +59,75 @@ final class QueuedWrites {
         };
     }
 
-    /** Ask again while it says yes. Only a flush counts that began after the run's last packet. */
-    synchronized boolean remain(GuardedRun run) throws IOException {
-        ProcessId process = run.getProcess();
-        if (StorageSockets.orphansHoldData(Drivers.ports(welcome.get(), run.getDatastoresList()))) {
-            forget(process);
-            return true;
+    /**
+     * Gives those of these runs of which nothing is left. Ask again for the others. The steps that cover the whole host
+     * are taken once for all, and each run still passes them in this order: no closed connection holds data, a flush
+     * begins, the flush ends, its sockets count no packet.
+     *
+     * @param unknown is told of each run of which it can't be told
+     */
+    synchronized List<GuardedRun> ended(List<GuardedRun> runs, BiConsumer<GuardedRun, IOException> unknown) {
+        List<Waiting> waiting = new ArrayList<>();
+        for (GuardedRun run : withoutOrphans(runs, unknown)) {
+            // This may reset a connection, and so make its last packet.
+            boolean held = sockets.holdPackets(run.getProcess());
+            waiting.add(new Waiting(run, held, flushes.computeIfAbsent(run.getProcess(), _ -> next)));
         }
-        // This may reset a connection, and so make its last packet.
-        boolean held = sockets.holdPackets(process);
-        Future<Boolean> its = flushes.computeIfAbsent(process, _ -> next);
-        boolean begins = !its.isDone() && latest.isDone();
-        if (begins) {
-            Thread.ofPlatform().daemon().name("drop-packets").start(next);
-            latest = next;
-            next = task(flush);
+        if (latest.isDone() && waiting.stream().anyMatch(each -> !each.flush().isDone())) {
+            beginFlush();
         }
-        try {
-            its.get(begins ? WAIT_MILLIS : 0, TimeUnit.MILLISECONDS);
-            if (held && sockets.holdPackets(process)) {
-                // No second flush: each one restarts the timer by which the kernel resets a hung card.
-                return true;
+        List<GuardedRun> ended = new ArrayList<>();
+        for (Waiting each : waiting) {
+            ProcessId process = each.run().getProcess();
+            Future.State flushed = each.flush().state();
+            if (flushed == Future.State.FAILED) {
+                forget(process);
+                unknown.accept(each.run(), new IOException(each.flush().exceptionNow()));
+            } else if (flushed == Future.State.SUCCESS && !(each.heldPackets() && sockets.holdPackets(process))) {
+                // Packets that stay get no second flush: each one restarts the timer by which the kernel resets a hung card.
+                forget(process);
+                ended.add(each.run());
             }
-            forget(process);
-            return false;
-        } catch (TimeoutException later) {
-            return true;
+        }
+        return ended;
+    }
+
+    private List<GuardedRun> withoutOrphans(List<GuardedRun> runs, BiConsumer<GuardedRun, IOException> unknown) {
+        Welcome now = welcome.get();
+        Set<Integer> blocked = runs.stream()
+                .flatMap(run -> Drivers.ports(now, run.getDatastoresList()).stream())
+                .collect(Collectors.toSet());
+        IOException failure = null;
+        try {
+            blocked = StorageSockets.portsWithOrphanedData(blocked);
+        } catch (IOException e) {
+            failure = e;
+        }
+        List<GuardedRun> clear = new ArrayList<>();
+        for (GuardedRun run : runs) {
+            if (Collections.disjoint(blocked, Drivers.ports(now, run.getDatastoresList()))) {
+                clear.add(run);
+            } else {
+                forget(run.getProcess());
+                if (failure != null) {
+                    unknown.accept(run, failure);
+                }
+            }
+        }
+        return clear;
+    }
+
+    /** Waits a moment for it, because most are over at once. */
+    private void beginFlush() {
+        Thread.ofPlatform().daemon().name("drop-packets").start(next);
+        latest = next;
+        next = task(flush);
+        try {
+            latest.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException toldByItsState) {
+            return;
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
-            return true;
-        } catch (ExecutionException failed) {
-            forget(process);
-            throw new IOException(failed.getCause());
         }
     }
 

@@ -98,23 +98,29 @@ final class SelfFence implements Runnable {
             }
         }
         Set<GuardedRun> toPark = new TreeSet<>(BY_PROCESS);
-        List<GuardedRun> doomed = new ArrayList<>();
+        List<GuardedRun> unparkable = new ArrayList<>();
         for (GuardedRun run : all) {
             GuardedRun announced = parkable.get(run.getProcess());
             if (announced == null && (parking.holds(run) || !covered(run))) {
-                frozenFirst(run).ifPresentOrElse(toPark::add, () -> doomed.add(run));
+                unparkable.add(run);
             } else if (announced != null && !covered(run)) {
                 toPark.add(announced);
             }
         }
+        List<GuardedRun> doomed = new ArrayList<>();
+        for (GuardedRun run : runs.withAllDatastores(unparkable)) {
+            frozenFirst(run).ifPresentOrElse(toPark::add, () -> doomed.add(run));
+        }
         killOnLoss(doomed);
         if (!toPark.isEmpty()) {
-            killOnLoss(parking.park(List.copyOf(toPark), runs::prepareKill));
+            List<GuardedRun> failed = parking.freeze(List.copyOf(toPark));
+            killOnLoss(failed);
+            // The cancellations then go on beside the proofs, which wait for them.
+            cancelRequests(doomed, toPark);
+            killOnLoss(parking.prove(
+                    toPark.stream().filter(run -> !failed.contains(run)).toList(), runs::prepareKill));
         }
-        nfs.cancelFor(Stream.concat(doomed.stream(), toPark.stream())
-                .filter(run -> !parking.parked(run)
-                        && !run.getDatastoresList().stream().allMatch(leases::held))
-                .toList());
+        cancelRequests(doomed, toPark);
         List<GuardedRun> unfrozen = sites.step(all, parking::holds);
         if (!unfrozen.isEmpty()) {
             kill(unfrozen, EndCause.END_CAUSE_SELF_FENCED, "its site lease has lapsed, and it could not be frozen");
@@ -133,12 +139,15 @@ final class SelfFence implements Runnable {
 
     /** A run that must die, as {@link Parking} is to take it. Empty: it is killed at once. */
     private Optional<GuardedRun> frozenFirst(GuardedRun run) {
-        GuardedRun whole = run.toBuilder()
-                .clearParkable()
-                .clearDatastores()
-                .addAllDatastores(runs.datastores(run).stream().distinct().toList())
-                .build();
-        return Optional.of(whole).filter(_ -> !killed.containsKey(RunId.of(run)) && parking.freezesBeforeKill(whole));
+        return Optional.of(run.toBuilder().clearParkable().build())
+                .filter(plain -> !killed.containsKey(RunId.of(plain)) && parking.freezesBeforeKill(plain));
+    }
+
+    private void cancelRequests(List<GuardedRun> doomed, Set<GuardedRun> frozen) {
+        nfs.cancelFor(Stream.concat(doomed.stream(), frozen.stream())
+                .filter(run -> !parking.parked(run)
+                        && !run.getDatastoresList().stream().allMatch(leases::held))
+                .toList());
     }
 
     private void killOnLoss(List<GuardedRun> doomed) {
@@ -194,9 +203,10 @@ final class SelfFence implements Runnable {
         }
         post.run();
         // A process that is gone must not pass for ended before the agent has heard of its packets.
-        doomed.forEach(runs::disconnect);
+        List<GuardedRun> whole = runs.withAllDatastores(doomed);
+        whole.forEach(runs::disconnect);
         post.run();
-        doomed.forEach(runs::kill);
+        whole.forEach(runs::kill);
         if (!news.isEmpty() || !runs.follows(doomed)) {
             runs.hurry();
         }

@@ -55,7 +55,7 @@ public final class DyingProcesses {
     private static boolean slow(FrozenProcess process) throws IOException {
         // The reset of a device is slow at any size.
         return !QemuProcesses.dying(process.pid())
-                && (process.passedDevice().isPresent() || residentBytes(process.pid()) >= LARGE_BYTES);
+                && (residentBytes(process.pid()) >= LARGE_BYTES || process.descriptors().passedDevice().isPresent());
     }
 
     /** Takes the rest of the proof for a frozen process whose writes to files have ended. Kill it next. */
@@ -84,7 +84,7 @@ public final class DyingProcesses {
             if (!slow(process)) {
                 return Optional.empty();
             }
-            boolean passed = process.passedDevice().isPresent();
+            boolean passed = process.descriptors().passedDevice().isPresent();
             Freezer.freeze(id.getPid(), id.getStartTicks());
             long deadline = System.nanoTime() + (passed ? DEVICE_STILL_NANOS : STILL_NANOS);
             while (!process.still()) {
@@ -93,9 +93,10 @@ public final class DyingProcesses {
                 }
                 LockSupport.parkNanos(LOOK_NANOS);
             }
-            process.resetConnections();
-            process.stopDma();
-            List<Path> devices = process.blockDevices();
+            FrozenProcess.Descriptors open = process.descriptors();
+            open.resetConnections();
+            open.stopDma();
+            List<Path> devices = open.blockDevices();
             // Somebody else's kill may have taken its descriptors away while they were listed.
             return QemuProcesses.dying(id.getPid()) ? Optional.empty() : Optional.of(devices);
         } catch (IOException noProof) {

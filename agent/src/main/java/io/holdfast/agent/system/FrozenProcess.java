@@ -41,6 +41,110 @@ public record FrozenProcess(int pid, long startTicks) {
     private static final int BUS_MASTER = 4;
 
     /**
+     * What a process has open. A listing takes a system call for each descriptor, so one serves all steps of a proof.
+     * It stays true for as long as the process stays {@link #still}.
+     *
+     * @param targets the kernel's name of each descriptor, without event counters
+     */
+    public record Descriptors(FrozenProcess owner, Map<Integer, String> targets) {
+    /** Resets every TCP connection of the process, and discards what they have queued. */
+    public void resetConnections() throws IOException {
+        int process = owner.open();
+        try {
+            for (int socket : sockets()) {
+                reset(QemuProcesses.borrow(process, socket));
+            }
+        } finally {
+            LibC.close(process);
+        }
+    }
+
+    List<Integer> sockets() {
+        return targets.entrySet().stream()
+                .filter(open -> open.getValue().startsWith("socket:"))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * The block devices that the process has open, as their folders in /sys.
+     *
+     * @throws IOException also when it drives a PCI or USB device, which no freezer stops
+     */
+    public List<Path> devices() throws IOException {
+        if (passedDevice().orElse(null) instanceof String device) {
+            throw new IOException("its device " + device + " works on while it is frozen");
+        }
+        return blockDevices();
+    }
+
+    /** One of the PCI or USB devices that it drives. */
+    Optional<String> passedDevice() {
+        return targets.values().stream()
+                .filter(open -> open.startsWith("/dev/vfio/") || open.startsWith("/dev/bus/usb/"))
+                .findAny();
+    }
+
+    /**
+     * Takes the bus from its PCI devices, as the kernel does when the process has ended. The guest can't go on after
+     * it.
+     */
+    void stopDma() throws IOException {
+        for (Map.Entry<Integer, String> open : targets.entrySet()) {
+            if (open.getValue().equals("anon_inode:[vfio-device]")
+                    || open.getValue().startsWith("/dev/vfio/devices/")) {
+                int device = owner.borrow(open.getKey());
+                try (Arena arena = Arena.ofConfined()) {
+                    MemorySegment command = arena.allocate(JAVA_SHORT);
+                    long moved = LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+                    command.set(JAVA_SHORT, 0, (short) (command.get(JAVA_SHORT, 0) & ~BUS_MASTER));
+                    moved += LibC.pwrite(device, command, Short.BYTES, PCI_COMMAND);
+                    moved += LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+                    if (moved != 3L * Short.BYTES || (command.get(JAVA_SHORT, 0) & BUS_MASTER) != 0) {
+                        throw new IOException("a PCI device stays a bus master");
+                    }
+                } finally {
+                    LibC.close(device);
+                }
+            }
+        }
+    }
+
+    /** As {@link #devices}, for a process that will be killed. */
+    public List<Path> blockDevices() throws IOException {
+        List<Path> devices = new ArrayList<>();
+        for (Map.Entry<Integer, String> open : targets.entrySet()) {
+            // Nothing else is looked at: a file on a server that is away would hang this thread.
+            if (open.getValue().startsWith("/dev/")) {
+                Map<String, Object> node = Files.readAttributes(owner.link(open.getKey()), "unix:mode,rdev");
+                if (node.get("mode") instanceof Integer mode
+                        && (mode & FILE_TYPE) == BLOCK_DEVICE
+                        && node.get("rdev") instanceof Long device) {
+                    long major = (device >> 8) & 0xfff;
+                    long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
+                    devices.add(Path.of("/sys/dev/block/" + major + ":" + minor));
+                }
+            }
+        }
+        return devices;
+    }
+
+    /** The paths that it has open for writing, by descriptor. It asks no server. */
+    public Map<Integer, String> writtenFiles() throws IOException {
+        Map<Integer, String> files = new HashMap<>();
+        for (Map.Entry<Integer, String> open : targets.entrySet()) {
+            // The link's own permissions are the descriptor's mode.
+            if (open.getValue().startsWith("/")
+                    && Files.getPosixFilePermissions(owner.link(open.getKey()), LinkOption.NOFOLLOW_LINKS)
+                            .contains(PosixFilePermission.OWNER_WRITE)) {
+                files.put(open.getKey(), open.getValue());
+            }
+        }
+        return files;
+    }
+    }
+
+    /**
      * Whether every thread has left its last system call. The freezer wakes each thread that can be interrupted, so one
      * that sleeps now sleeps in the freezer. The group's own word won't do: it never says "frozen" while KVM or vhost
      * has a kernel thread there.
@@ -69,20 +173,6 @@ public record FrozenProcess(int pid, long startTicks) {
         return false;
     }
 
-    /** Resets every TCP connection of the process, and discards what they have queued. */
-    public void resetConnections() throws IOException {
-        int process = QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));
-        try {
-            for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
-                if (open.getValue().startsWith("socket:")) {
-                    reset(QemuProcesses.borrow(process, open.getKey()));
-                }
-            }
-        } finally {
-            LibC.close(process);
-        }
-    }
-
     /** The socket is asked itself. The kernel's table of connections can skip a line while others come and go. */
     private static void reset(int socket) throws IOException {
         try {
@@ -103,69 +193,6 @@ public record FrozenProcess(int pid, long startTicks) {
     }
 
     /**
-     * The block devices that the process has open, as their folders in /sys.
-     *
-     * @throws IOException also when it drives a PCI or USB device, which no freezer stops
-     */
-    public List<Path> devices() throws IOException {
-        if (passedDevice().orElse(null) instanceof String device) {
-            throw new IOException("its device " + device + " works on while it is frozen");
-        }
-        return blockDevices();
-    }
-
-    /** One of the PCI or USB devices that it drives. */
-    Optional<String> passedDevice() throws IOException {
-        return descriptors().values().stream()
-                .filter(open -> open.startsWith("/dev/vfio/") || open.startsWith("/dev/bus/usb/"))
-                .findAny();
-    }
-
-    /**
-     * Takes the bus from its PCI devices, as the kernel does when the process has ended. The guest can't go on after
-     * it.
-     */
-    void stopDma() throws IOException {
-        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
-            if (open.getValue().equals("anon_inode:[vfio-device]")
-                    || open.getValue().startsWith("/dev/vfio/devices/")) {
-                int device = borrow(open.getKey());
-                try (Arena arena = Arena.ofConfined()) {
-                    MemorySegment command = arena.allocate(JAVA_SHORT);
-                    long moved = LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
-                    command.set(JAVA_SHORT, 0, (short) (command.get(JAVA_SHORT, 0) & ~BUS_MASTER));
-                    moved += LibC.pwrite(device, command, Short.BYTES, PCI_COMMAND);
-                    moved += LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
-                    if (moved != 3L * Short.BYTES || (command.get(JAVA_SHORT, 0) & BUS_MASTER) != 0) {
-                        throw new IOException("a PCI device stays a bus master");
-                    }
-                } finally {
-                    LibC.close(device);
-                }
-            }
-        }
-    }
-
-    /** As {@link #devices}, for a process that will be killed. */
-    public List<Path> blockDevices() throws IOException {
-        List<Path> devices = new ArrayList<>();
-        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
-            // Nothing else is looked at: a file on a server that is away would hang this thread.
-            if (open.getValue().startsWith("/dev/")) {
-                Map<String, Object> node = Files.readAttributes(proc("fd/" + open.getKey()), "unix:mode,rdev");
-                if (node.get("mode") instanceof Integer mode
-                        && (mode & FILE_TYPE) == BLOCK_DEVICE
-                        && node.get("rdev") instanceof Long device) {
-                    long major = (device >> 8) & 0xfff;
-                    long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
-                    devices.add(Path.of("/sys/dev/block/" + major + ":" + minor));
-                }
-            }
-        }
-        return devices;
-    }
-
-    /**
      * Whether the kernel holds no write to these devices. A suspended mapping holds requests that it has not counted
      * yet, and a device that has counted no read counts nothing.
      */
@@ -181,23 +208,9 @@ public record FrozenProcess(int pid, long startTicks) {
         return true;
     }
 
-    /** The paths that it has open for writing, by descriptor. It asks no server. */
-    public Map<Integer, String> writtenFiles() throws IOException {
-        Map<Integer, String> files = new HashMap<>();
-        for (Map.Entry<Integer, String> open : descriptors().entrySet()) {
-            // The link's own permissions are the descriptor's mode.
-            if (open.getValue().startsWith("/")
-                    && Files.getPosixFilePermissions(proc("fd/" + open.getKey()), LinkOption.NOFOLLOW_LINKS)
-                            .contains(PosixFilePermission.OWNER_WRITE)) {
-                files.put(open.getKey(), open.getValue());
-            }
-        }
-        return files;
-    }
-
     /** Gives a copy of one of its descriptors, which the caller closes. */
     public int borrow(int descriptor) throws IOException {
-        int process = QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));
+        int process = open();
         try {
             return QemuProcesses.borrow(process, descriptor);
         } finally {
@@ -205,18 +218,30 @@ public record FrozenProcess(int pid, long startTicks) {
         }
     }
 
-    private Map<Integer, String> descriptors() throws IOException {
+    /** Gives a pidfd, which the caller closes. */
+    int open() throws IOException {
+        return QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));
+    }
+
+    /** Lists what it has open. It asks no server. */
+    public Descriptors descriptors() throws IOException {
         Map<Integer, String> targets = new HashMap<>();
         for (Path entry : list(proc("fd"))) {
             try {
-                targets.put(
-                        Integer.parseInt(entry.getFileName().toString()),
-                        Files.readSymbolicLink(entry).toString());
+                String target = Files.readSymbolicLink(entry).toString();
+                // Most are of this kind, and the listings of hundreds of guests are kept at once.
+                if (!target.equals("anon_inode:[eventfd]")) {
+                    targets.put(Integer.parseInt(entry.getFileName().toString()), target);
+                }
             } catch (NoSuchFileException closed) {
                 // Only a process that is not frozen yet, or is dying, closes one.
             }
         }
-        return targets;
+        return new Descriptors(this, targets);
+    }
+
+    Path link(int descriptor) {
+        return proc("fd/" + descriptor);
     }
 
     private Path proc(String name) {
@@ -235,7 +260,7 @@ public record FrozenProcess(int pid, long startTicks) {
 
     private static String[] stat(Path file) throws IOException {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-        return text.substring(text.lastIndexOf(')') + 2).split(" ");
+        return text.substring(text.lastIndexOf(')') + 2).split(" ", THREADS_FIELD + 2);
     }
 
     private static String[] words(Path file) throws IOException {

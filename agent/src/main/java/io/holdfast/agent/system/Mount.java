@@ -46,18 +46,30 @@ public record Mount(String point, String type, List<String> options) {
 
     /** @param path has no links */
     public static Optional<Mount> in(String mountinfo, String path) {
+        return in(parse(mountinfo), path);
+    }
+
+    /** The same in a table that is asked many times. */
+    public static Optional<Mount> in(List<Mount> mounts, String path) {
         Optional<Mount> found = Optional.empty();
         int longest = 0;
-        for (Matcher line = LINE.matcher(mountinfo); line.find(); ) {
-            String point = unescaped(line.group(1));
+        for (Mount mount : mounts) {
+            String point = mount.point();
             // Of two mounts at one point, the later one lies on top.
             if ((point.equals("/") || (path + "/").startsWith(point + "/")) && point.length() >= longest) {
                 longest = point.length();
-                found = Optional.of(
-                        new Mount(point, line.group(2), List.of(line.group(3).split(",", -1))));
+                found = Optional.of(mount);
             }
         }
         return found;
+    }
+
+    /** All mounts of a table, in its order. */
+    public static List<Mount> parse(String mountinfo) {
+        return LINE.matcher(mountinfo)
+                .results()
+                .map(line -> new Mount(unescaped(line.group(1)), line.group(2), List.of(line.group(3).split(",", -1))))
+                .toList();
     }
 
     /** The kernel may hold a write until a server answers. An unknown kind of file system counts as such. */

@@ -1,5 +1,9 @@
 package io.holdfast.agent.system;
 
+import java.util.regex.Pattern;
+import java.util.HexFormat;
+import java.util.HashSet;
+import java.util.Collection;
 import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class StorageSockets {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
+    private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final int REMOTE = 2;
     private static final int QUEUES = 4;
     private static final int INODE = 9;
@@ -31,6 +36,7 @@ public final class StorageSockets {
     private static final int PORT_AT = 2;
     private static final int WMEM_ALLOC_AT = 8;
     private static final int EBADF = 9;
+    private static final int ENOTSOCK = 88;
     private static final int ENOTCONN = 107;
 
     /** @param link the owner's descriptor in /proc */
@@ -47,8 +53,27 @@ public final class StorageSockets {
      * makes a socket forget its port. A socket that is found so at the first look counts, whatever it was for.
      */
     public void reset(ProcessId process, List<Integer> ports) throws IOException {
-        borrow(process, ports, true);
+        if (!ports.isEmpty()) {
+            reset(descriptors(process), ports);
+        }
         known.add(process);
+    }
+
+    /** The same by a listing that the caller has made. */
+    public void reset(FrozenProcess.Descriptors open, List<Integer> ports) throws IOException {
+        borrow(open, ports, true);
+        known.add(id(open.owner()));
+    }
+
+    private static FrozenProcess.Descriptors descriptors(ProcessId process) throws IOException {
+        return new FrozenProcess(process.getPid(), process.getStartTicks()).descriptors();
+    }
+
+    private static ProcessId id(FrozenProcess process) {
+        return ProcessId.newBuilder()
+                .setPid(process.pid())
+                .setStartTicks(process.startTicks())
+                .build();
     }
 
     /** The same before a kill, which nothing may hold up. */
@@ -66,28 +91,28 @@ public final class StorageSockets {
      */
     public void follow(ProcessId process, List<Integer> ports) {
         try {
-            borrow(process, ports, false);
+            if (!ports.isEmpty()) {
+                borrow(descriptors(process), ports, false);
+            }
         } catch (IOException ending) {
             // What it leaves is an orphan.
         }
     }
 
-    private void borrow(ProcessId owner, List<Integer> ports, boolean reset) throws IOException {
+    private void borrow(FrozenProcess.Descriptors open, List<Integer> ports, boolean reset) throws IOException {
         if (ports.isEmpty()) {
             return;
         }
-        int process = QemuProcesses.open(owner.getPid(), owner.getStartTicks())
-                .orElseThrow(() -> new IOException("the process has ended"));
+        ProcessId owner = id(open.owner());
+        int process = open.owner().open();
         try {
-            for (Path link : FrozenProcess.list(Path.of("/proc/" + owner.getPid() + "/fd"))) {
+            for (int descriptor : open.sockets()) {
                 try {
-                    if (target(link).startsWith("socket:")) {
-                        int socket = QemuProcesses.borrow(
-                                process, Integer.parseInt(link.getFileName().toString()));
-                        keepOrClose(new Borrowed(owner, link, socket), ports, reset);
-                    }
+                    int socket = QemuProcesses.borrow(process, descriptor);
+                    keepOrClose(new Borrowed(owner, open.owner().link(descriptor), socket), ports, reset);
                 } catch (LibC.NativeException e) {
-                    if (e.errno() != EBADF) {
+                    // A process that runs may have closed it since the listing, and used its number again.
+                    if (e.errno() != EBADF && e.errno() != ENOTSOCK) {
                         throw e;
                     }
                 }
@@ -183,36 +208,33 @@ public final class StorageSockets {
 
     /** Whether the kernel holds unsent or unacknowledged data of a dead process for one of these remote TCP ports. */
     public static boolean orphansHoldData(List<Integer> remotePorts) throws IOException {
-        for (int port : remotePorts) {
-            if (holdData(port)) {
-                return true;
-            }
-        }
-        return false;
+        return !portsWithOrphanedData(remotePorts).isEmpty();
     }
 
-    private static boolean holdData(int remotePort) throws IOException {
-        String port = String.format("%04X", remotePort);
-        for (Path table : TABLES) {
+    /** Those of these ports for which it does. The kernel walks all connections of the host for it, so ask seldom. */
+    public static Set<Integer> portsWithOrphanedData(Collection<Integer> remotePorts) throws IOException {
+        Set<Integer> found = new HashSet<>();
+        for (Path table : remotePorts.isEmpty() ? List.<Path>of() : TABLES) {
             try {
-                if (Files.readString(table, StandardCharsets.US_ASCII)
-                        .lines()
-                        .skip(1)
-                        .anyMatch(line -> holdsData(line, port))) {
-                    return true;
+                String text = Files.readString(table, StandardCharsets.US_ASCII);
+                for (int port : remotePorts) {
+                    String suffix = ":" + HexFormat.of().withUpperCase().toHexDigits((short) port);
+                    if (text.lines().skip(1).anyMatch(line -> line.contains(suffix) && holdsData(line, suffix))) {
+                        found.add(port);
+                    }
                 }
             } catch (NoSuchFileException noIpv6) {
                 continue;
             }
         }
-        return false;
+        return found;
     }
 
-    private static boolean holdsData(String line, String port) {
-        List<String> fields = List.of(line.strip().split("\\s+"));
+    private static boolean holdsData(String line, String portSuffix) {
+        List<String> fields = List.of(BLANKS.split(line.strip()));
         return fields.size() > INODE
                 && fields.get(INODE).equals("0")
-                && fields.get(REMOTE).endsWith(":" + port)
+                && fields.get(REMOTE).endsWith(portSuffix)
                 && !fields.get(QUEUES).startsWith("00000000:");
     }
 }

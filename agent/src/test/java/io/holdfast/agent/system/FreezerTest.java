@@ -115,7 +115,7 @@ class FreezerTest {
             String script = "mount -t tmpfs none /dev && mkdir -p $0 && exec 3>$0/7 && echo open && read end";
             FrozenProcess process = start(top, "unshare", "--mount", "sh", "-c", script, folder);
             assertThat(processes.getLast().inputReader().readLine()).isEqualTo("open");
-            assertThatThrownBy(process::devices).hasMessageContaining(folder + "/7 works on");
+            assertThatThrownBy(process.descriptors()::devices).hasMessageContaining(folder + "/7 works on");
         }
     }
 

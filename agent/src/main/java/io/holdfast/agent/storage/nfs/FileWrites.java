@@ -1,5 +1,7 @@
 package io.holdfast.agent.storage.nfs;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import io.holdfast.agent.system.FrozenProcess;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.Mount;
@@ -42,15 +44,53 @@ public final class FileWrites {
             Thread.ofPlatform().daemon().name("nfs-writes").factory());
     private final Map<FrozenProcess, List<Future<Boolean>>> questions = new HashMap<>();
 
+    /** The host's mounts, read once for all processes that are asked about together. */
+    public static final class Mounts {
+        private final Map<List<Datastore>, List<Export>> exports = new HashMap<>();
+        private @Nullable String table;
+        private @Nullable List<Mount> all;
+
+        /** Reads the kernel's table when it is first needed. */
+        public Mounts() {}
+
+        Mounts(String table) {
+            this.table = table;
+        }
+
+        private String table() throws IOException {
+            if (table == null) {
+                table = Mount.table("mountinfo");
+            }
+            return table;
+        }
+
+        private List<Export> exports(List<Datastore> datastores) throws IOException {
+            List<Export> found = exports.get(datastores);
+            if (found == null) {
+                found = Export.of(datastores, table());
+                exports.put(datastores, found);
+            }
+            return found;
+        }
+
+        private Optional<Mount> holding(String path) throws IOException {
+            if (all == null) {
+                all = Mount.parse(table());
+            }
+            return Mount.in(all, path);
+        }
+    }
+
     public FileWrites() {
         threads.allowCoreThreadTimeOut(true);
     }
 
     /** Never waits. Ask again while it says yes. Every thread of the process must have left its last system call. */
-    public boolean remain(FrozenProcess process, List<Datastore> datastores) throws IOException {
+    public boolean remain(FrozenProcess.Descriptors open, List<Datastore> datastores, Mounts mounts) throws IOException {
+        FrozenProcess process = open.owner();
         List<Future<Boolean>> asked = questions.get(process);
         if (asked == null) {
-            asked = files(process.writtenFiles(), datastores, Mount.table("mountinfo")).stream()
+            asked = files(open.writtenFiles(), datastores, mounts).stream()
                     .map(file -> threads.submit(() -> await(process, file)))
                     .toList();
             questions.put(process, asked);
@@ -68,9 +108,9 @@ public final class FileWrites {
     }
 
     /** The descriptors to ask about. */
-    static List<Integer> files(Map<Integer, String> written, List<Datastore> datastores, String mountinfo)
+    static List<Integer> files(Map<Integer, String> written, List<Datastore> datastores, Mounts mounts)
             throws IOException {
-        List<Export> exports = Export.of(datastores, mountinfo);
+        List<Export> exports = mounts.exports(datastores);
         if (exports.size() < datastores.size()) {
             throw new IOException("a datastore has been unmounted under the guest");
         }
@@ -80,7 +120,7 @@ public final class FileWrites {
             if (exports.stream().anyMatch(export -> path.startsWith(export.point() + "/"))) {
                 files.add(open.getKey());
             } else if (!NO_DISK.matcher(path).lookingAt()
-                    && Mount.in(mountinfo, path)
+                    && mounts.holding(path)
                             .filter(mount ->
                                     mount.unboundedWrites() && !mount.type().equals("hugetlbfs"))
                             .isPresent()) {

@@ -92,13 +92,13 @@ class NfsParkingTest {
 
     @Test
     void aDiskThatLeadsToAnotherServerHasNoProof() throws IOException {
-        String table = mounted("vers=3,proto=tcp,addr=192.0.2.3");
+        FileWrites.Mounts table = new FileWrites.Mounts(mounted("vers=3,proto=tcp,addr=192.0.2.3"));
         List<Datastore> stores = List.of(export());
         assertThat(FileWrites.files(Map.of(4, "/dev/kvm", 5, folder + "/store/a", 6, "/var/scratch"), stores, table))
                 .containsExactly(5);
         assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/mnt/other/a"), stores, table))
                 .hasMessageContaining("outside its datastores");
-        assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/a"), stores, "")).hasMessageContaining("unmounted");
+        assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/a"), stores, new FileWrites.Mounts(""))).hasMessageContaining("unmounted");
     }
 
     @Test
