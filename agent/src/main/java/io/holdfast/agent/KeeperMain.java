@@ -1,5 +1,8 @@
 package io.holdfast.agent;
 
+import io.holdfast.agent.state.WelcomeMemory;
+import java.util.concurrent.CompletableFuture;
+import io.holdfast.agent.keeper.client.StorageClients;
 import io.holdfast.agent.keeper.KeptLeases;
 import io.holdfast.agent.keeper.LeaseKeeper;
 import io.holdfast.agent.state.BootRecord;
@@ -20,8 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeeperMain {
     private static final Logger LOG = LoggerFactory.getLogger(KeeperMain.class);
-    /** The JVM compiles in its first seconds. At real-time priority that would hold up the whole host. */
-    private static final Duration WARM_UP = Duration.ofSeconds(5);
 
     private KeeperMain() {}
 
@@ -42,24 +43,16 @@ public final class KeeperMain {
             System.err.println("holdfast-keeper can't start: " + e.getMessage());
             System.exit(1);
         }
-        Thread.sleep(WARM_UP);
-        LibC.trimMemory();
-        try {
-            RealTime.lockMemory();
-        } catch (IOException e) {
-            LOG.warn("the keeper's memory is not locked, so a full host can make it late: {}", e.getMessage());
-        }
-        try {
-            RealTime.raisePriority();
-        } catch (IOException e) {
-            LOG.warn("the keeper has no real-time priority, so a busy host can make it late: {}", e.getMessage());
-        }
+        RealTime.enterAfterWarmUp(refused -> LOG.warn("{}", refused));
         Thread.currentThread().join();
     }
 
     static LeaseKeeper start(AgentConfiguration settings) throws IOException {
         Files.createDirectories(settings.stateDirectory());
         Files.createDirectories(settings.runDirectory());
+        StorageClients clients = new StorageClients(settings.hostId(), StorageClientMain.command(settings.runDirectory()));
+        CompletableFuture<Void> opened = new CompletableFuture<>();
+        clients.prepare(new WelcomeMemory(settings.stateDirectory()).last(), opened);
         KeptLeases.Host host = new KeptLeases.Host(
                 settings.hostId(),
                 Machine.read().mark(),
@@ -69,11 +62,12 @@ public final class KeeperMain {
                 LibC::bootNanos);
         LeaseKeeper keeper = new LeaseKeeper(
                 host,
-                Drivers.leaseAreas(settings.hostId()),
+                clients,
                 new WatchdogDevice(
                         settings.watchdogPath(), settings.watchdogIdentity(), settings.watchdogTimeoutMillis()),
                 settings.bmcPath());
         keeper.start();
+        opened.complete(null);
         return keeper;
     }
 }

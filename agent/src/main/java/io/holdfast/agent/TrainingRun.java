@@ -1,5 +1,12 @@
 package io.holdfast.agent;
 
+import io.holdfast.protocol.agent.AreaAction;
+import io.holdfast.protocol.agent.AreaOpening;
+import io.holdfast.protocol.agent.AreaRequest;
+import io.holdfast.agent.keeper.client.AreaServer;
+import java.io.OutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import com.google.protobuf.ByteString;
 import io.grpc.TlsChannelCredentials;
 import io.holdfast.agent.lease.FileLeaseArea;
@@ -54,9 +61,24 @@ final class TrainingRun {
         AgentConfiguration settings =
                 AgentConfiguration.of(new ConfigurationKeys(properties, directory, "the training run"));
         KeeperMain.start(settings);
+        serveOneWrite(welcome(shared));
         Agent agent = new Agent(settings);
         agent.start(TlsChannelCredentials.create());
         Thread.sleep(MILLIS);
+    }
+
+    /** The keeper's storage clients are other processes, and use the same cache. */
+    private static void serveOneWrite(Welcome welcome) throws IOException {
+        ByteArrayOutputStream request = new ByteArrayOutputStream();
+        AreaRequest.newBuilder()
+                .setOpening(AreaOpening.newBuilder()
+                        .setHostId(CLUSTER)
+                        .setDatastore(welcome.getDatastoresList().getLast())
+                        .setProfile(welcome.getLease()))
+                .setAction(AreaAction.AREA_WRITE)
+                .build()
+                .writeDelimitedTo(request);
+        new AreaServer(OutputStream.nullOutputStream()).serve(new ByteArrayInputStream(request.toByteArray()));
     }
 
     private static Welcome welcome(Path shared) {

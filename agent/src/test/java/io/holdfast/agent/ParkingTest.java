@@ -3,6 +3,8 @@ package io.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.agent.system.Program;
+import java.io.IOException;
 import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
@@ -212,6 +214,51 @@ class ParkingTest {
         assertThat(after.getHeld()).isTrue();
         assertThat(after.getGeneration()).isEqualTo(generation);
         assertThat(after.getSincePauseMillis()).isPositive();
+        host.awaitGuestWrites(SOON);
+        assertThat(host.qemu()).isEqualTo(qemu);
+    }
+
+    private ProcessHandle storageClient() {
+        return agent.keeper().children().findFirst().orElseThrow();
+    }
+
+    private static String libraries(ProcessHandle process) throws IOException {
+        return Files.readString(Path.of("/proc/" + process.pid() + "/maps"));
+    }
+
+    private static void suspend(ProcessHandle process) throws IOException {
+        assertThat(Program.of("sh", "-c", "kill -STOP " + process.pid()).run().failed()).isFalse();
+    }
+
+    private void awaitRenewalsWithout(ProcessHandle client) {
+        // A zombie has no command.
+        await("the client is gone").atMost(SOON).until(() -> client.info().command().isEmpty());
+        long sequence = lease("any", lease -> true).getSequence();
+        lease("renewed", lease -> lease.getSequence() > sequence + 2 && lease.getAgeMillis() < 1000);
+    }
+
+    @Test
+    @Order(-2)
+    void aStorageClientThatDiesOrHangsCostsOnlyTheStorageLegAndNeverOutlivesTheKeeper() throws Exception {
+        ProcessHandle keeper = agent.keeper();
+        ProcessHandle first = storageClient();
+        assertThat(libraries(first)).contains("libiscsi");
+        assertThat(libraries(keeper)).doesNotContain("libiscsi");
+
+        first.destroyForcibly();
+        awaitRenewalsWithout(first);
+        ProcessHandle second = storageClient();
+        suspend(second);
+        lease("held by grants alone", LeaseStatus::getStorageSilent);
+        awaitRenewalsWithout(second);
+        assertThat(keeper.isAlive()).isTrue();
+        ProcessHandle third = storageClient();
+        suspend(third);
+        agent.killKeeper();
+        agent.start();
+        awaitRenewalsWithout(third);
+
+        assertThat(lease("held", LeaseStatus::getHeld).getGeneration()).isEqualTo(generation);
         host.awaitGuestWrites(SOON);
         assertThat(host.qemu()).isEqualTo(qemu);
     }

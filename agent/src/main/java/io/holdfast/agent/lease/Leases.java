@@ -160,6 +160,23 @@ public final class Leases implements AutoCloseable {
                 p.getClockRateErrorPpm());
     }
 
+    /** The reverse of {@link #times}. */
+    public static LeaseProfile profile(LeaseTimes times) {
+        return LeaseProfile.newBuilder()
+                .setRenewMillis(millis(times.renewNanos()))
+                .setLossMillis(millis(times.lossNanos()))
+                .setKillMillis(millis(times.killNanos()))
+                .setWatchdogMillis(millis(times.watchdogNanos()))
+                .setInFlightMillis(millis(times.inFlightNanos()))
+                .setExpiryMillis(millis(times.expiryNanos()))
+                .setClockRateErrorPpm((int) Math.round(times.clockRateError() * 1e6))
+                .build();
+    }
+
+    private static int millis(long nanos) {
+        return (int) (nanos / 1_000_000);
+    }
+
     public Optional<DatastoreLease> find(String datastoreId) {
         return Optional.ofNullable(byDatastore.get(datastoreId));
     }

@@ -159,6 +159,12 @@ public final class Program {
         return this;
     }
 
+    /** Its errors go where those of this process go. */
+    public Program shareErrors() {
+        builder.redirectError(ProcessBuilder.Redirect.INHERIT);
+        return this;
+    }
+
     public Program dropErrors() {
         builder.redirectError(ProcessBuilder.Redirect.DISCARD);
         return this;

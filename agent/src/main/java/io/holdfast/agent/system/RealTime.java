@@ -1,5 +1,7 @@
 package io.holdfast.agent.system;
 
+import java.util.function.Consumer;
+import java.time.Duration;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
@@ -18,7 +20,35 @@ public final class RealTime {
     /** Above every ordinary process, and below the kernel's threads that carry the I/O. */
     private static final int PRIORITY = 1;
 
+    /** The JVM compiles in its first seconds. At real-time priority that would hold up the whole host. */
+    private static final Duration WARM_UP = Duration.ofSeconds(5);
+
     private RealTime() {}
+
+    /**
+     * Waits for some seconds, and then locks the memory and raises the priority.
+     *
+     * @param refused is told of each of the two that is not allowed
+     */
+    public static void enterAfterWarmUp(Consumer<String> refused) {
+        try {
+            Thread.sleep(WARM_UP);
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        LibC.trimMemory();
+        try {
+            lockMemory();
+        } catch (IOException e) {
+            refused.accept("the keeper's memory is not locked, so a full host can make it late: " + e.getMessage());
+        }
+        try {
+            raisePriority();
+        } catch (IOException e) {
+            refused.accept("the keeper has no real-time priority, so a busy host can make it late: " + e.getMessage());
+        }
+    }
 
     /** No page that this process has used is dropped or swapped out. */
     public static void lockMemory() throws IOException {

@@ -1,5 +1,6 @@
 package io.holdfast.agent.testing;
 
+import java.util.Objects;
 import io.holdfast.protocol.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,6 +99,11 @@ public final class AgentProcess implements AutoCloseable {
     /** The agent's own process: below nsenter when it runs in a host's namespaces. */
     public ProcessHandle agent() {
         return inside(process());
+    }
+
+    /** The lease keeper's own process. */
+    public ProcessHandle keeper() {
+        return inside(Objects.requireNonNull(keeper, "the keeper isn't started"));
     }
 
     /** SIGKILL to the lease keeper, and waits. */

@@ -115,6 +115,14 @@ public record Drivers(VolumeGroups groups, NfsMounts mounts, Copies copies) {
         };
     }
 
+    /** Whether a library talks to the network for this lease area, and not the kernel. */
+    public static boolean usesLibrary(Datastore datastore) {
+        return switch (datastore.getLocationCase()) {
+            case ISCSI, CEPH -> true;
+            case SHARED_PATH, SAN, LOCATION_NOT_SET -> false;
+        };
+    }
+
     /** See {@link StorageDriver#port}. */
     public static List<Integer> ports(Welcome welcome, Collection<String> datastoreIds) {
         return welcome.getDatastoresList().stream()
