@@ -109,6 +109,7 @@ final class FakeHost {
     Space space = Space.UNKNOWN;
     Space spaceOnSecond = Space.UNKNOWN;
     List<LunPath> paths = List.of();
+    long pathPauseMillis;
     final Map<VmId, GuestHeartbeat> heartbeats = new HashMap<>();
     long memoryBytes = 32L << 30;
     /** What it tells of the runs that it hands over. */

@@ -98,8 +98,7 @@ record FakeReports(FakeHost fake) {
                         datastore.equals(SECOND) ? fake.spaceOnSecond : fake.space,
                         fake.forgedMail,
                         fake.paths,
-                        fake.noCarrier)
-                .with(fake.lateWrites);
+                        fake.noCarrier, LeaseLegs.ONE, LeaderInstant.UNKNOWN, null, 0, fake.lateWrites, fake.pathPauseMillis);
     }
 
     private static LeaseObservation observation(DatastoreId datastore, HostId host, FakeHost.Seen slot) {

@@ -27,7 +27,7 @@ class PatienceCheckTest {
     private List<String> path(long millis) {
         return lines(new Pause.SanPath("array", millis)).stream()
                 .map(line -> line.finding() + " "
-                        + line.arguments().getLast().replace("holdfast cluster set " + cluster.name() + " ", ""))
+                        + line.arguments().getLast())
                 .toList();
     }
 
@@ -44,25 +44,11 @@ class PatienceCheckTest {
     }
 
     @Test
-    void aPathThatOutlastsLossAndWatchdogIsToldWithTheShortestProfileThatCoversIt() {
-        assertThat(path(5000)).isEmpty();
-        assertThat(path(6000)).containsExactly("PATH_RESETS_HOST --lease-profile standard");
-        assertThat(path(11_000)).containsExactly("PATH_RESETS_HOST --lease-profile array");
-        assertThat(path(46_000)).first().isEqualTo("PATH_RESETS_ANY_PROFILE 6");
-        settings = settings.withLease(LeaseProfile.STANDARD);
-        assertThat(path(10_000)).isEmpty();
-    }
-
-    @Test
-    void aPathThatOutlastsTheWaitsOfHaIsToldWithWaitsThatCoverIt() {
-        settings = settings.withLease(new LeaseProfile(500, 90_000, 1000, 6000, 2000, 110_000, 10_000));
-        assertThat(path(14_000)).isEmpty();
-        assertThat(path(15_000)).containsExactly("PATH_SLOW --patience-millis 20000");
-        assertThat(path(60_000)).containsExactly("PATH_SLOW --patience-millis 65000 --storage-wait-millis 32500");
-        settings = settings.withPatienceMillis(65_000);
-        assertThat(path(60_000)).containsExactly("PATH_SLOW --storage-wait-millis 32500");
-        settings = settings.withStorageWaitMillis(32_500);
-        assertThat(path(60_000)).isEmpty();
+    void aPathThatLengthensTheLeaseIsToldWithTheExpiry() {
+        assertThat(path(3000)).isEmpty();
+        assertThat(path(30_000)).containsExactly("PATH_LENGTHENS_LEASE 40");
+        settings = settings.withLease(LeaseProfile.ARRAY);
+        assertThat(path(30_000)).isEmpty();
     }
 
     @Test

@@ -121,6 +121,16 @@ class StorageLossTest {
     }
 
     @Test
+    void aPathThatTakesLongerThanTwiceTheStorageWaitEndsNoGuest() {
+        host.paths = List.of(new LunPath("fabric-a", "port-1", true), new LunPath("fabric-b", "port-2", true));
+        host.pathPauseMillis = 90_000;
+        host.storageCut = true;
+        world.run(90_000);
+        host.storageCut = false;
+        nobodyWasHarmed();
+    }
+
+    @Test
     void aThirdHostThatComesAndGoesHoldsGuestsUpOnlyOnceAlsoWhereTheLeaseHasNoAge() {
         VmId vm = world.on(1).getFirst();
         host.bmcDead = true;

@@ -96,7 +96,8 @@ final class Told {
                         one.readAfter(),
                         mount,
                         metadataPercent,
-                        one.lateWrites()))
+                        one.lateWrites(),
+ one.pathPauseMillis()))
                 .toList();
         return new Report(
                 of.sequence(),

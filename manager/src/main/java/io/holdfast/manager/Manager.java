@@ -384,10 +384,10 @@ public final class Manager implements AutoCloseable {
         });
         workers.every("sign-of-life", Duration.ofSeconds(1), monitor::seekSigns);
         workers.every(
-                "sign-readers",
-                Duration.ofSeconds(30),
+                "agent-greetings",
+                Duration.ofSeconds(5),
                 () -> clusters.states().stream()
-                        .filter(state -> configurations.signsChanged(state, link))
+                        .filter(state -> configurations.outdated(state, link))
                         .forEach(leading::tellAgents));
         performance.start(workers);
         readiness.start(workers);

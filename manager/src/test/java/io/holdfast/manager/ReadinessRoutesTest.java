@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.protocol.agent.Welcome;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.store.Backup;
 import io.holdfast.protocol.agent.CephStatus;
@@ -64,7 +65,8 @@ class ReadinessRoutesTest {
 
             agents.lun = lun.setPauseMillis(12_000).build();
             await().until(() -> patience(manager).contains("host2: The host needs 12 s to leave a dead path to lun"));
-            assertThat(patience(manager)).contains("after 11 s", "cluster set default --lease-profile array");
+            assertThat(patience(manager)).contains("expires only after 27 s");
+            await().until(() -> cluster.host("host2").welcome instanceof Welcome told && told.getLease().getLossMillis() == 17_000);
 
             Report.Builder slowBond = Report.newBuilder();
             slowBond.getHardwareBuilder()

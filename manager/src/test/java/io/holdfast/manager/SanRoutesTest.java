@@ -32,8 +32,6 @@ class SanRoutesTest {
         try (TwinAgents agents = new TwinAgents();
                 TestManager manager = TestManager.start(directory, agents, panel)) {
             SmallCluster.build(manager, agents, panel, 2, 0);
-            // These agents have one leg, so the lease must outlast a dead path.
-            manager.send("PATCH", "/clusters/default", "{\"lease\": {\"profile\": \"standard\"}}");
             byte[] token = agents.read("");
             assertThat(refusal(manager, SAN.replace("3600", "../"))).contains("is not a valid WWID");
 
@@ -43,8 +41,6 @@ class SanRoutesTest {
             assertThat(refusal(manager, SAN)).contains("no two separate paths");
             lun.addPathsBuilder().setFrom("b").setTo("y").setUp(true);
             agents.lun = lun.build();
-            assertThat(refusal(manager, SAN)).contains("needs up to 15000 ms");
-            agents.lun = lun.setPauseMillis(3000).build();
             assertThat(refusal(manager, SAN)).contains("too old for thin disks");
             agents.lun = lun.setKnowsThin(true).build();
             assertThat(refusal(manager, RESERVED)).contains("can't reserve the LUN");
@@ -53,10 +49,6 @@ class SanRoutesTest {
 
             assertThat(manager.post("/datastores", SAN).body().path("san").toString())
                     .isEqualTo("{\"wwid\":\"3600a0b80001\",\"thin\":true,\"reservations\":false}");
-            assertThat(manager.send("PATCH", "/clusters/default", "{\"lease\": {\"profile\": \"fast\"}}")
-                            .body()
-                            .toString())
-                    .contains("needs up to 3000 ms");
             noDiskIsRaw(manager);
             sharedVolumeIsZeroedBehindTheAnswer(manager);
             assertThat(refusalOfOldAgent(manager)).contains("too old for the thin SAN array");

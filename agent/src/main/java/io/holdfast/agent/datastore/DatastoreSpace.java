@@ -60,6 +60,7 @@ public final class DatastoreSpace {
     /** Has them read again when it is time; called with every report, and never waits. */
     public void look() {
         drivers.mounts().look(datastores.get());
+        drivers.groups().configure(datastores.get());
         datastores.get().forEach(datastore -> drivers.leased(datastore).look());
         if (lastLook != 0 && System.nanoTime() - lastLook < PERIOD_NANOS) {
             return;

@@ -27,6 +27,7 @@ public final class RawSocket implements AutoCloseable {
     private static final int ENOBUFS = 105;
     private static final int LONGEST = 256;
     private static final int NETLINK_SOCK_DIAG = 4;
+    private static final int NETLINK_ISCSI = 8;
     private static final short NLMSG_ERROR = 2;
     private static final short NLMSG_DONE = 3;
     private static final short NLM_F_REQUEST = 1;
@@ -56,6 +57,11 @@ public final class RawSocket implements AutoCloseable {
     /** For questions and orders about other sockets: see sock_diag(7). */
     public static RawSocket ofSockets() throws IOException {
         return new RawSocket(AF_NETLINK, NETLINK_SOCK_DIAG);
+    }
+
+    /** For orders to the kernel's iSCSI initiator. */
+    public static RawSocket ofIscsi() throws IOException {
+        return new RawSocket(AF_NETLINK, NETLINK_ISCSI);
     }
 
     /** Receives a message whenever a link of this host comes, goes or changes. */
@@ -124,11 +130,8 @@ public final class RawSocket implements AutoCloseable {
         }
     }
 
-    /**
-     * Gives the entries in the answer to a netlink request. The kernel makes each part of it within this thread's own
-     * calls.
-     */
-    public List<ByteBuffer> ask(short type, short flags, ByteBuffer body) throws IOException {
+    /** Sends a netlink request, and reads no answer. */
+    public void request(short type, short flags, ByteBuffer body) throws IOException {
         int length = HEADER_BYTES + body.remaining();
         send(ByteBuffer.allocate(length)
                 .order(ByteOrder.nativeOrder())
@@ -138,6 +141,14 @@ public final class RawSocket implements AutoCloseable {
                 .position(HEADER_BYTES)
                 .put(body)
                 .array());
+    }
+
+    /**
+     * Gives the entries in the answer to a netlink request. The kernel makes each part of it within this thread's own
+     * calls.
+     */
+    public List<ByteBuffer> ask(short type, short flags, ByteBuffer body) throws IOException {
+        request(type, flags, body);
         List<ByteBuffer> entries = new ArrayList<>();
         while (true) {
             ByteBuffer part = ByteBuffer.wrap(receive(0, ANSWER_BYTES)).order(ByteOrder.nativeOrder());

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpu as it last told; null: it never has, or it emulates
  * @param cpuOfThisBoot it has told that since its last boot, which may have brought another kernel or microcode
  * @param architecture as in {@link Hello}
+ * @param pathPauseMillis how long its I/O may stand still when one path to a SAN falls silent; 0: it has no SAN
  */
 public record HostFacts(
         HostId host,
@@ -45,7 +46,8 @@ public record HostFacts(
         @Nullable HostCpu cpu,
         boolean cpuOfThisBoot,
         PowerFacts power,
-        String architecture) {
+        String architecture,
+        int pathPauseMillis) {
     public HostFacts {
         lockOuts = List.copyOf(lockOuts);
         gracedOn = List.copyOf(gracedOn);
@@ -86,7 +88,8 @@ public record HostFacts(
                 null,
                 false,
                 PowerFacts.NONE,
-                Architecture.X86_64.code());
+                Architecture.X86_64.code(),
+                0);
     }
 
     /** With other lock-outs. */
@@ -110,7 +113,8 @@ public record HostFacts(
                 cpu,
                 cpuOfThisBoot,
                 power,
-                architecture);
+                architecture,
+                pathPauseMillis);
     }
 
     /** Of another machine. */
@@ -134,7 +138,8 @@ public record HostFacts(
                 cpu,
                 cpuOfThisBoot,
                 power,
-                architecture);
+                architecture,
+                pathPauseMillis);
     }
 
     /** With other lease times that may still be in force there; null: none. */
@@ -158,7 +163,8 @@ public record HostFacts(
                 cpu,
                 cpuOfThisBoot,
                 power,
-                architecture);
+                architecture,
+                pathPauseMillis);
     }
 
     /** With another key for its slots. */
@@ -182,7 +188,8 @@ public record HostFacts(
                 cpu,
                 cpuOfThisBoot,
                 power,
-                architecture);
+                architecture,
+                pathPauseMillis);
     }
 
     /** Of a host that gets grants, perhaps with a grace. */
@@ -206,7 +213,8 @@ public record HostFacts(
                 cpu,
                 cpuOfThisBoot,
                 power,
-                architecture);
+                architecture,
+                pathPauseMillis);
     }
 
     public HostFacts withGracedOn(List<DatastoreId> other) {
@@ -229,7 +237,8 @@ public record HostFacts(
                 cpu,
                 cpuOfThisBoot,
                 power,
-                architecture);
+                architecture,
+                pathPauseMillis);
     }
 
     /** Of a host that has told this CPU in its present boot. */
@@ -253,7 +262,8 @@ public record HostFacts(
                 told,
                 true,
                 power,
-                architecture);
+                architecture,
+                pathPauseMillis);
     }
 
     /** With other facts of its power. */
@@ -277,7 +287,13 @@ public record HostFacts(
                 cpu,
                 cpuOfThisBoot,
                 other,
-                architecture);
+                architecture,
+                pathPauseMillis);
+    }
+
+    /** With another pause of its paths. */
+    public HostFacts withPathPause(int millis) {
+        return new HostFacts(host, bootId, cpuCores, memoryBytes, accelerator, agentVersion, watchdogArmed, watchdogTimeoutMillis, machine, lockOuts, formerLease, slotKey, granted, graced, gracedOn, cpu, cpuOfThisBoot, power, architecture, millis);
     }
 
     public boolean is(Architecture wanted) {

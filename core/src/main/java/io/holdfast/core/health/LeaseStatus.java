@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param readAfter the report's observations of this datastore come from a read that began then or later
  * @param nfs null: it lies on no NFS, or the agent does not tell
  * @param metadataPercent of a SAN: how much of the room for LVM's metadata is used; 0: unknown
+ * @param pathPauseMillis of a SAN: how long I/O may stand still when a path falls silent; 0: unknown
  */
 public record LeaseStatus(
         DatastoreId datastore,
@@ -37,7 +38,8 @@ public record LeaseStatus(
         LeaderInstant readAfter,
         @Nullable NfsMount nfs,
         int metadataPercent,
-        LateWrites lateWrites) {
+        LateWrites lateWrites,
+        long pathPauseMillis) {
     public LeaseStatus {
         paths = List.copyOf(paths);
     }
@@ -73,7 +75,8 @@ public record LeaseStatus(
                 LeaderInstant.UNKNOWN,
                 null,
                 0,
-                LateWrites.UNKNOWN);
+                LateWrites.UNKNOWN,
+                0);
     }
 
     /** This lease with other legs, and another instant of the latest read. */
@@ -95,7 +98,8 @@ public record LeaseStatus(
                 read,
                 nfs,
                 metadataPercent,
-                lateWrites);
+                lateWrites,
+                pathPauseMillis);
     }
 
     /** This lease with another word on late writes. */
@@ -117,7 +121,8 @@ public record LeaseStatus(
                 readAfter,
                 nfs,
                 metadataPercent,
-                other);
+                other,
+                pathPauseMillis);
     }
 
     /** The storage leg holds. Only then can the host use the datastore, and tell what it reads there. */

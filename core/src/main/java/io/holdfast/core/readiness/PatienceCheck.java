@@ -14,12 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the times in which bonds, paths and pools get over a fault with the times that HA gives them. Only what is
- * wrong gets a line. A pause as long as its limit is too long: the last renewal was a little earlier than the fault.
+ * wrong or slow gets a line. A pause as long as its limit is too long: the last renewal was a little earlier than the fault.
  */
 public final class PatienceCheck {
-    /** What follows a pause: TCP's next retry, a new connection, and the first report or renewal. */
-    private static final long MARGIN_MILLIS = 5000;
-
     private static final int LEASES_PER_CEPH_OBJECT = 16;
     private static final int NAMES = 3;
 
@@ -31,7 +28,7 @@ public final class PatienceCheck {
         for (Pause pause : pauses) {
             switch (pause) {
                 case Pause.Bond bond -> bond(cluster, host, bond).ifPresent(lines::add);
-                case Pause.SanPath path -> lines.addAll(path(cluster, host, path));
+                case Pause.SanPath path -> path(cluster, host, path).ifPresent(lines::add);
             }
         }
         return lines;
@@ -54,42 +51,15 @@ public final class PatienceCheck {
                 });
     }
 
-    private static List<Check> path(Cluster cluster, HostId host, Pause.SanPath path) {
-        List<Check> lines = new ArrayList<>();
-        String seconds = seconds(path.millis());
-        long resetMillis = resetMillis(cluster.settings().lease());
-        if (path.millis() >= resetMillis) {
-            String reset = seconds(resetMillis);
-            String profile = profileFor(path.millis());
-            lines.add(
-                    profile == null
-                            ? line(host, Finding.PATH_RESETS_ANY_PROFILE, path.datastore(), seconds, reset)
-                            : line(
-                                    host,
-                                    Finding.PATH_RESETS_HOST,
-                                    path.datastore(),
-                                    seconds,
-                                    reset,
-                                    command(cluster, " --lease-profile " + profile)));
+    /** Nothing is at risk, because the lease follows the pause. But a failover takes longer. */
+    private static Optional<Check> path(Cluster cluster, HostId host, Pause.SanPath path) {
+        LeaseProfile usual = cluster.settings().lease();
+        LeaseProfile own = usual.withPathPause(path.millis());
+        if (own.equals(usual)) {
+            return Optional.empty();
         }
-        longerWaits(cluster, path.millis())
-                .ifPresent(command -> lines.add(line(host, Finding.PATH_SLOW, path.datastore(), seconds, command)));
-        return lines;
-    }
-
-    /** F + W: guests are frozen at F with their writes on the dead path, and the watchdog goes hungry from then on. */
-    private static long resetMillis(LeaseProfile lease) {
-        return (long) lease.lossMillis() + lease.watchdogMillis();
-    }
-
-    private static @Nullable String profileFor(long millis) {
-        if (millis < resetMillis(LeaseProfile.FAST)) {
-            return "fast";
-        }
-        if (millis < resetMillis(LeaseProfile.STANDARD)) {
-            return "standard";
-        }
-        return millis < resetMillis(LeaseProfile.ARRAY) ? "array" : null;
+        List<String> arguments = List.of(path.datastore(), seconds(path.millis()), seconds(own.expiryMillis()));
+        return Optional.of(new Check(Topic.PATIENCE, host, Mark.OK, Finding.PATH_LENGTHENS_LEASE, arguments));
     }
 
     /**
@@ -108,7 +78,7 @@ public final class PatienceCheck {
      */
     private static Optional<String> longerWaits(Cluster cluster, long millis) {
         ClusterSettings settings = cluster.settings();
-        long wanted = millis + MARGIN_MILLIS;
+        long wanted = millis + LeaseProfile.RESUME_MILLIS;
         String options = "";
         if (millis >= settings.patienceMillis()) {
             options += " --patience-millis " + Math.min(wanted, ClusterSettings.MOST_PATIENCE_MILLIS);

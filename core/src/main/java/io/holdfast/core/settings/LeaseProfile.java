@@ -28,6 +28,15 @@ public record LeaseProfile(
     /** Outlasts 30 s without storage and manager, for hosts that have one leg or can't park: E = 50 s. */
     public static final LeaseProfile ARRAY = new LeaseProfile(500, 40_000, 1000, 6000, 2000, 50_000, 10_000);
 
+    /** What follows a pause: TCP's next retry, a new connection, and the first report or renewal. */
+    public static final int RESUME_MILLIS = 5000;
+
+    /** A path that pauses no longer than this may outlast F: its writes have ended before the watchdog fires. */
+    private static final int SHORT_PAUSE_MILLIS = 3000;
+
+    /** A longer pause of a path counts as this one. */
+    private static final int LONGEST_PAUSE_MILLIS = 600_000;
+
     /** Times that are safe to count with for a host that lives by this profile, by the other, or by parts of both. */
     public LeaseProfile orLonger(LeaseProfile other) {
         long expiry = Math.max(expiryMillis, other.expiryMillis);
@@ -38,6 +47,18 @@ public record LeaseProfile(
     public LeaseProfile withWatchdog(int millis) {
         return orLonger(new LeaseProfile(
                 renewMillis, lossMillis, killMillis, millis, inFlightMillis, expiryMillis, clockRateErrorPpm));
+    }
+
+    /**
+     * These times for a host whose I/O stands still for so long when one path to a SAN falls silent. The lease must
+     * outlast that without grants, because the same switch may carry the way to the manager.
+     */
+    public LeaseProfile withPathPause(long millis) {
+        if (millis == 0 || (millis <= SHORT_PAUSE_MILLIS && millis + 2L * renewMillis < lossMillis + watchdogMillis)) {
+            return this;
+        }
+        int loss = Math.clamp(millis, 0, LONGEST_PAUSE_MILLIS) + RESUME_MILLIS;
+        return orLonger(new LeaseProfile(0, loss, 0, 0, 0, 0, 0));
     }
 
     /** Without a renewal for so long, in milliseconds, the storage leg counts as paused. */

@@ -2,6 +2,7 @@ package io.holdfast.lab.storage;
 
 import static io.holdfast.lab.system.LabException.require;
 
+import io.holdfast.lab.system.Waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
@@ -184,11 +185,33 @@ public final class SanTrials implements AutoCloseable {
     public String addDatastore(String name, int number) {
         post(name, SHARED, number);
         awaitPaths(name);
+        awaitTimes(number);
         if (reserved) {
             // The first host may reserve the LUN before the second has registered. Its writes are refused until then.
             new SanLockOutTrials(this, api).awaitReady();
         }
         return "both hosts hold their leases, over two paths each";
+    }
+
+    /** The hosts begin with Debian's times and with queueing. The agents change both, for their own LUN only. */
+    private void awaitTimes(int number) {
+        String look = """
+                multipathd show config | grep -A1 'wwid "\\?%1$s' | grep -c 'no_path_retry "\\?fail' || true
+                dmsetup table %1$s | grep -c queue_if_no_path || true
+                dmsetup table %2$s | grep -c queue_if_no_path || true
+                for path in /sys/block/$(dmsetup info -c --noheadings -o blkdevname %1$s)/slaves/*; do
+                  n=$(readlink -f $path | sed 's,.*/session\\([0-9]*\\)/.*,\\1,')
+                  cd /sys/class
+                  cat iscsi_session/session$n/recovery_tmo iscsi_connection/connection$n:0/*_tmo
+                done
+                """.formatted(wwid(SHARED, number), wwid(SHARED, 3));
+        for (SanHost host : hosts) {
+            Waiting.until(
+                    () -> host.run(look).replaceAll("\\s", "").equals("101" + "111".repeat(PATHS.length)),
+                    500,
+                    60_000,
+                    () -> "the agent of " + host.name() + " has not set the times of its paths: " + host.run(look));
+        }
     }
 
     private void awaitPaths(String datastore) {

@@ -40,20 +40,16 @@ modprobe -a bridge tun
 ip link add vmbr0 up type bridge
 
 echo "InitiatorName=iqn.2026-11.com.example:host$n" >/etc/iscsi/initiatorname.iscsi
-cat >/etc/iscsi/iscsid.conf <<X
-node.conn[0].timeo.noop_out_interval = 1
-node.conn[0].timeo.noop_out_timeout = 1
-node.conn[0].timeo.login_timeout = 3
-X
-# Every second request takes each path, so that the guest meets the dead one.
+echo 'node.conn[0].timeo.login_timeout = 3' >/etc/iscsi/iscsid.conf
+# Every second request takes each path, so that the guest meets the dead one. The times are Debian's, and requests
+# queue as with many arrays: the agent has to change both.
 cat >/etc/multipath.conf <<X
 defaults {
   find_multipaths no
   path_grouping_policy multibus
   path_selector "round-robin 0"
   polling_interval 2
-  fast_io_fail_tmo 1
-  no_path_retry fail
+  no_path_retry queue
 }
 X
 install -D -t /etc/udev/rules.d "$(dirname "$0")/../../../packaging/debian/57-holdfast.rules"

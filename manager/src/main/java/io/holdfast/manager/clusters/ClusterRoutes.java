@@ -150,7 +150,6 @@ public final class ClusterRoutes {
         }
         if (change.lease() != null) {
             CephFields.checkLease(loop.state(), change.lease(), calls);
-            SanFields.checkLease(loop.state(), change.lease(), calls);
         }
         writes.submit(context, loop, write("ChangeCluster", change, 200));
     }

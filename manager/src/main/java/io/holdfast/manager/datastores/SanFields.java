@@ -45,32 +45,9 @@ public final class SanFields {
                 LunStatus lun = lun(answer);
                 refuse(Rejected.first(
                         LunRules.paths(host.name(), AgentReports.paths(lun.getPathsList()), lun.getQueues()),
-                        LunRules.pause(
-                                host.name(),
-                                lun.getPauseMillis(),
-                                Grants.survivedPauseMillis(
-                                        state.health().values(),
-                                        state.cluster().settings().lease())),
                         datastore.reserved() && !lun.getReservable() ? LunRules.unreservable(host.name()) : null,
                         san.thin() && !lun.getKnowsThin() ? LunRules.thickOnly(host.name()) : null));
             });
-        }
-    }
-
-    /** Refuses a shorter lease that one dead path would outlast. */
-    public static void checkLease(State state, LeaseProfile next, HostCalls calls) {
-        if (Grants.survivedPauseMillis(state.health().values(), next)
-                >= state.cluster().settings().lease().survivedPauseMillis()) {
-            return;
-        }
-        for (Datastore datastore : state.datastores().values()) {
-            if (datastore.location() instanceof Datastore.Location.San) {
-                askHosts(state, datastore, calls)
-                        .forEach((host, answer) -> refuse(LunRules.pause(
-                                host.name(),
-                                lun(answer).getPauseMillis(),
-                                Grants.survivedPauseMillis(state.health().values(), next))));
-            }
         }
     }
 

@@ -507,7 +507,7 @@ public final class AgentCommands {
         return result.build();
     }
 
-    private static io.holdfast.protocol.agent.LeaseProfile lease(LeaseProfile lease) {
+    static io.holdfast.protocol.agent.LeaseProfile lease(LeaseProfile lease) {
         return io.holdfast.protocol.agent.LeaseProfile.newBuilder()
                 .setRenewMillis(lease.renewMillis())
                 .setLossMillis(lease.lossMillis())

@@ -1,5 +1,7 @@
 package io.holdfast.manager.link;
 
+import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.settings.LeaseProfile;
 import com.google.protobuf.ByteString;
 import io.holdfast.core.Change;
 import io.holdfast.core.LeaseView;
@@ -49,7 +51,7 @@ public final class AgentConfigurations {
     private volatile Supplier<Roster> roster = () -> Roster.EMPTY;
     private volatile Predicate<Bmc> readsSign = _ -> true;
     /** What each host was told last. */
-    private final Map<HostId, Boolean> signsUnread = new ConcurrentHashMap<>();
+    private final Map<HostId, Particulars> told = new ConcurrentHashMap<>();
 
     /**
      * @param advertised as configured; may be empty
@@ -85,13 +87,20 @@ public final class AgentConfigurations {
         readsSign = readable;
     }
 
-    /** Whether a connected host was told something about its sign of life that holds no more. */
-    public boolean signsChanged(State state, AgentLink link) {
+    /** Whether a connected host was told something about its sign of life or its lease that holds no more. */
+    public boolean outdated(State state, AgentLink link) {
         return state.leading()
                 && state.hosts().values().stream()
                         .anyMatch(host -> link.reaches(host.id().value())
-                                && signsUnread.get(host.id()) instanceof Boolean told
-                                && told != signUnread(host));
+                                && told.get(host.id()) instanceof Particulars last
+                                && !last.equals(particulars(state, host)));
+    }
+
+    /** What a greeting says of its host alone, and may change without a change of the inventory. */
+    private record Particulars(boolean signUnread, LeaseProfile lease) {}
+
+    private Particulars particulars(State state, Host host) {
+        return new Particulars(signUnread(host), LeaseInForce.wanted(state, host.id()));
     }
 
     private boolean signUnread(Host host) {
@@ -167,7 +176,8 @@ public final class AgentConfigurations {
         welcome.setWitnesses(circle.witnesses()).setWitnessesSuffice(true).setRemembersVms(true);
         welcome.setStartTimeoutMillis(state.cluster().settings().startTimeoutMillis());
         welcome.setSignUnread(signUnread(host)).setSignMayBeSlow(true);
-        signsUnread.put(id, welcome.getSignUnread());
+        welcome.setLease(AgentCommands.lease(LeaseInForce.wanted(state, id)));
+        told.put(id, particulars(state, host));
         DatastoreSecrets.open(welcome, box);
         if (state.leading()) {
             welcome.setMailboxKey(mailboxKey).setSlotKey(slotKeys.of(state, id));

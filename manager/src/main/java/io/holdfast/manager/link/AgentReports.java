@@ -237,7 +237,8 @@ public final class AgentReports {
                     case LATE_WRITES_REFUSED -> LateWrites.REFUSED;
                     case LATE_WRITES_NONE -> LateWrites.NONE;
                     case LATE_WRITES_UNKNOWN, UNRECOGNIZED -> LateWrites.UNKNOWN;
-                });
+                },
+ lease.getPathPauseMillis());
     }
 
     private static NfsMount mount(io.holdfast.protocol.agent.NfsMount mount) {

@@ -126,6 +126,7 @@ final class AddedFields {
             Field.of(Cluster.class, "architecture", "\"X86_64\""),
             Field.of(HostFacts.class, "architecture", "\"x86_64\""),
             Field.of(HostFacts.class, "cpu", "null"),
+            Field.of(HostFacts.class, "pathPauseMillis", "0"),
             Field.of(HostCpu.class, "kernelSeries", "\"\""),
             Field.of(HostFacts.class, "cpuOfThisBoot", "false"),
             Field.of(Vm.class, "nestedVirtualization", "false"),

@@ -94,7 +94,8 @@ final class AgentReports {
                     agent.grants.readAfter(agent.readBegan[storage.index]),
                     null,
                     0,
-                    storage.locksOutAtStartOn(agent.host) ? LateWrites.REFUSED : LateWrites.UNKNOWN));
+                    storage.locksOutAtStartOn(agent.host) ? LateWrites.REFUSED : LateWrites.UNKNOWN,
+ 0));
         }
         return result;
     }

@@ -20,7 +20,7 @@ final class LunPaths {
     /** In the status of a multipath device: a path's device number, and whether it is active or has failed. */
     private static final Pattern PATH = Pattern.compile("\\b([0-9]+:[0-9]+) ([AF])\\b");
 
-    private static final Pattern ISCSI = Pattern.compile("/(host[0-9]+)/session([0-9]+)/");
+    static final Pattern ISCSI = Pattern.compile("/(host[0-9]+)/session([0-9]+)/");
     private static final Pattern FIBRE = Pattern.compile("/(host[0-9]+)/(rport-[^/]+)/");
     private static final Pattern OTHER = Pattern.compile("/(host[0-9]+)/(?:.*/)?(target[^/]+)/");
     private static final String UNKNOWN = "?";
@@ -173,7 +173,8 @@ final class LunPaths {
         return value.isEmpty() ? UNKNOWN : value;
     }
 
-    private static long number(Path folder, String attribute) {
+    /** 0: the kernel tells none. */
+    static long number(Path folder, String attribute) {
         String value = text(folder, attribute);
         return value.matches("[0-9]{1,12}") ? Long.parseLong(value) : 0;
     }

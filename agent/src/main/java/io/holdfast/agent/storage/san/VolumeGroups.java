@@ -1,5 +1,7 @@
 package io.holdfast.agent.storage.san;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Collection;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.protocol.agent.Datastore;
@@ -37,6 +39,11 @@ public final class VolumeGroups {
     private final Map<String, Reservations> reservations = new ConcurrentHashMap<>();
     private final Map<String, LunPaths> paths = new ConcurrentHashMap<>();
     private final Map<String, Long> dueNanos = new ConcurrentHashMap<>();
+    private final PathTimes times = new PathTimes();
+    /** Of this host's SANs. */
+    private volatile List<String> wwids = List.of();
+    /** Those of which multipathd has been told; null: unknown. */
+    private volatile @Nullable List<String> configured;
 
     /** @param machine differs from that of every other machine, and outlasts a boot */
     public VolumeGroups(String machine, Leases leases, Supplier<Welcome> welcome) {
@@ -102,33 +109,46 @@ public final class VolumeGroups {
         // Fails where lvm2 is not installed.
         Tools.run(List.of("lvm", "version"));
         return LunPaths.read(LunPaths.ask("status", device), SYS)
-                .setQueues(LunPaths.ask("table", device).contains("queue_if_no_path"))
                 .setKnowsThin(true)
                 .setReservable(lun.getReserved() && Reservations.possible(lun.getWwid()))
                 .build();
+    }
+
+    /** Has multipathd told of the SANs among these datastores, which are all of this host. Never waits. */
+    public void configure(Collection<Datastore> all) {
+        wwids = all.stream().filter(Datastore::hasSan).map(each -> each.getSan().getWwid()).toList();
+        if (!wwids.equals(configured)) {
+            every("multipath", PATHS_NANOS, () -> {
+                List<String> now = wwids;
+                times.configure(now);
+                configured = now;
+            });
+        }
     }
 
     /** Has the paths of a SAN read, and its group tidied, when it is time. Never waits. */
     public void look(Datastore datastore) {
         String id = datastore.getDatastoreId();
         LunPaths seen = paths.computeIfAbsent(id, _ -> new LunPaths());
-        every(
-                "paths-" + id,
-                PATHS_NANOS,
-                () -> seen.see(status(datastore.getSan().getWwid()), SYS));
+        every("paths-" + id, PATHS_NANOS, () -> seen.see(status(datastore.getSan().getWwid()), SYS));
         every("tidy-" + id, TIDY_NANOS, of(datastore)::tidy);
         if (datastore.getSan().getReserved()) {
             every("register-" + id, REGISTER_NANOS, reservations(datastore)::tend);
         }
     }
 
-    /** Empty: the LUN has no device. */
-    private static String status(String wwid) throws IOException {
+    /** Of the paths, after their times have been set. Empty: the LUN has no device. */
+    private String status(String wwid) throws IOException {
         Path device;
         try {
             device = MultipathDevice.of(wwid);
         } catch (IOException gone) {
             return "";
+        }
+        try {
+            times.shorten(SYS.resolve("block").resolve(device.getFileName()), wwids);
+        } catch (IOException e) {
+            LOG.debug("the times of LUN {} can't be set now", wwid, e);
         }
         return LunPaths.ask("status", device);
     }

@@ -1,5 +1,10 @@
 package io.holdfast.core.decision.placement;
 
+import static java.util.Objects.requireNonNull;
+
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Datastore;
+import org.jspecify.annotations.Nullable;
 import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
@@ -30,13 +35,21 @@ public final class LeaseInForce {
 
     private LeaseInForce() {}
 
+    /** The times that this host is told: those of its cluster, lengthened where its paths to a SAN need that. */
+    public static LeaseProfile wanted(State state, HostId host) {
+        return wanted(state.cluster().settings().lease(), state.facts().get(host));
+    }
+
+    private static LeaseProfile wanted(LeaseProfile ofCluster, @Nullable HostFacts facts) {
+        return facts == null ? ofCluster : ofCluster.withPathPause(facts.pathPauseMillis());
+    }
+
     /** The times by which every decision about this host must count. */
     public static LeaseProfile of(StepDraft turn, HostId host) {
         HostFacts facts = turn.facts().get(host);
         FormerLease former = facts == null ? null : facts.formerLease();
-        LeaseProfile lease = former == null
-                ? turn.settings().lease()
-                : former.profile().orLonger(turn.settings().lease());
+        LeaseProfile wanted = wanted(turn.settings().lease(), facts);
+        LeaseProfile lease = former == null ? wanted : former.profile().orLonger(wanted);
         int watchdog = facts == null ? 0 : facts.watchdogTimeoutMillis();
         if (watchdog > Math.max(lease.watchdogMillis(), SLOWEST_WATCHDOG_MILLIS)) {
             return lease;
@@ -73,13 +86,17 @@ public final class LeaseInForce {
     public static void changing(StepDraft turn, LeaseProfile next) {
         if (!next.equals(turn.settings().lease())) {
             for (HostFacts facts : turn.facts().values()) {
-                turn.put(facts.withFormerLease(
-                        new FormerLease(of(turn, facts.host()), turn.stored().commit(), turn.wall())));
+                turn.put(untilConfirmed(turn, facts));
             }
         }
     }
 
-    /** A report confirms the cluster's profile, or shows another one. */
+    /** These facts, with the times that count now as the former ones. */
+    private static HostFacts untilConfirmed(StepDraft turn, HostFacts facts) {
+        return facts.withFormerLease(new FormerLease(of(turn, facts.host()), turn.stored().commit(), turn.wall()));
+    }
+
+    /** A report confirms the times that its host was told, or shows others, or that the host needs others. */
     public static void reported(StepDraft turn, HostId host, Report report) {
         HostFacts facts = turn.facts().get(host);
         if (facts == null) {
@@ -87,8 +104,9 @@ public final class LeaseInForce {
         }
         FormerLease former = facts.formerLease();
         LeaseProfile told = report.leaseProfile();
+        LeaseProfile wanted = wanted(turn.settings().lease(), facts);
         if (former == null) {
-            if (told != null && !told.equals(turn.settings().lease()) && told.holds()) {
+            if (told != null && !told.equals(wanted) && told.holds()) {
                 turn.put(facts.withFormerLease(new FormerLease(told, 0, turn.wall())));
             }
         } else if (told != null
@@ -97,24 +115,51 @@ public final class LeaseInForce {
             // Only a database from a backup can have missed these times.
             turn.put(facts.withFormerLease(
                     new FormerLease(former.profile().orLonger(told), former.lastCommit(), former.sinceWallMillis())));
-        } else if (confirms(turn, report, former)) {
+        } else if (confirms(wanted, report, former)) {
             turn.put(facts.withFormerLease(null));
             turn.clear(Message.ALARM_LEASE_PROFILE, host.value());
         } else if (turn.wall() - former.sinceWallMillis() > ALARM_AFTER_MILLIS) {
             turn.raise(Message.ALARM_LEASE_PROFILE, host.value(), List.of(turn.name(host)));
         }
+        followPaths(turn, requireNonNull(turn.facts().get(host)), report);
+    }
+
+    /** The pause is stored before the host hears of the times that follow from it. */
+    private static void followPaths(StepDraft turn, HostFacts facts, Report report) {
+        int pause = pathPauseMillis(turn, facts, report);
+        if (pause != facts.pathPauseMillis()) {
+            LeaseProfile ofCluster = turn.settings().lease();
+            boolean sameTimes = ofCluster.withPathPause(pause).equals(wanted(ofCluster, facts));
+            turn.put((sameTimes ? facts : untilConfirmed(turn, facts)).withPathPause(pause));
+        }
+    }
+
+    /** An agent that has just started does not know the pause yet, so the stored one stands for it. */
+    private static int pathPauseMillis(StepDraft turn, HostFacts facts, Report report) {
+        long longest = 0;
+        for (DatastoreId id : turn.host(facts.host()).datastores()) {
+            if (turn.datastores().get(id) instanceof Datastore datastore
+                    && datastore.location() instanceof Datastore.Location.San) {
+                long told = report.leases().stream()
+                        .filter(lease -> lease.datastore().equals(id))
+                        .mapToLong(LeaseStatus::pathPauseMillis)
+                        .max()
+                        .orElse(0);
+                longest = Math.max(longest, told > 0 ? told : facts.pathPauseMillis());
+            }
+        }
+        return Math.clamp(longest, 0, Integer.MAX_VALUE);
     }
 
     /**
      * A late report of before the change confirms nothing: the profile may have gone to longer times and back since.
      * Neither does a host whose watchdog keeps only the former time; with the former times its lease stays a proof.
      */
-    private static boolean confirms(StepDraft turn, Report report, FormerLease former) {
+    private static boolean confirms(LeaseProfile wanted, Report report, FormerLease former) {
         if (!report.leases().stream().allMatch(LeaseStatus::renews)) {
             // The host may still be ending VMs that the former times let live until now.
             return false;
         }
-        LeaseProfile wanted = turn.settings().lease();
         int watchdog = report.watchdog().timeoutMillis();
         boolean watchdogBehind = watchdog > Math.max(wanted.watchdogMillis(), SLOWEST_WATCHDOG_MILLIS)
                 && watchdog <= former.profile().watchdogMillis();

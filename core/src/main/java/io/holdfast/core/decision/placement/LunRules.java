@@ -48,17 +48,4 @@ public final class LunRules {
     public static Rejected thickOnly(String host) {
         return reject(Rejected.Code.INVALID, "san.thin", Refusal.REJECT_LUN_THICK_ONLY, host);
     }
-
-    /** Refuses a lease that one dead path would outlast. */
-    public static @Nullable Rejected pause(String host, long pauseMillis, long survivedMillis) {
-        return pauseMillis <= survivedMillis
-                ? null
-                : reject(
-                        Rejected.Code.INVALID,
-                        "lease",
-                        Refusal.REJECT_LUN_PAUSE,
-                        host,
-                        String.valueOf(pauseMillis),
-                        String.valueOf(survivedMillis));
-    }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.core.decision.recovery;
 
+import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.About;
 import io.holdfast.core.Event;
 import io.holdfast.core.StepDraft;
@@ -75,7 +76,7 @@ public final class StorageLoss {
                 && Patience.over(
                         turn,
                         since,
-                        (mayHangAlone(turn, lease) ? 2L : 1L) * turn.settings().storageWaitMillis(),
+                        waitMillis(turn, lease),
                         lease.nfs() == null ? 0 : NFS_REDIAL_MILLIS);
         Predicate<Vm> waited = vm -> silentLong
                 || FlappingStorage.holdsUp(turn, host, vm)
@@ -117,6 +118,12 @@ public final class StorageLoss {
         if (!ForcedRelocation.begin(turn, host, guests, waited, seen, name).isEmpty()) {
             turn.tell(Message.HOST_VERDICT_STORAGE_LOST, About.of(host), turn.name(host), name);
         }
+    }
+
+    /** While a path works, the host gets the time that it needs to leave the others. */
+    private static long waitMillis(StepDraft turn, LeaseStatus lease) {
+        long wait = (mayHangAlone(turn, lease) ? 2L : 1L) * turn.settings().storageWaitMillis();
+        return lease.pathsUp() > 0 ? Math.max(wait, lease.pathPauseMillis() + LeaseProfile.RESUME_MILLIS) : wait;
     }
 
     /**

@@ -141,7 +141,8 @@ public final class HostReports {
                 before == null
                         ? PowerFacts.NONE
                         : known != null ? known.power() : before.power().booted(),
-                hello.architecture()));
+                hello.architecture(),
+                before == null ? 0 : before.pathPauseMillis()));
         if (before == null || replaced || !before.accelerator().equals(hello.accelerator())) {
             Architectures.review(turn);
         }
