@@ -57,7 +57,14 @@ export function place(typed: Typed) {
       return { ceph: { monitors, pool: typed.pool, username: typed.cephUsername, key: typed.cephKey.trim() } };
     }
     case "san":
-      return { san: { wwid: typed.wwid.trim(), thin: typed.thin, reservations: typed.reservations ?? false } };
+      // Ticked leaves it to the trial of the array.
+      return {
+        san: {
+          wwid: typed.wwid.trim(),
+          thin: typed.thin,
+          ...(typed.reservations === false && { reservations: false }),
+        },
+      };
     case "iscsi":
       return { iscsi: { portal: typed.portal, target: typed.target, leaseLun: typed.leaseLun, ...login(typed) } };
     case "directory":
@@ -107,7 +114,7 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
       <Form
         form={form}
         layout="vertical"
-        initialValues={{ kind: "nfs", thin: true, inFlightMillis: store?.inFlightMillis, version }}
+        initialValues={{ kind: "nfs", thin: true, reservations: true, inFlightMillis: store?.inFlightMillis, version }}
         onFinish={(typed) => saving.mutate(typed)}
       >
         {store ? (

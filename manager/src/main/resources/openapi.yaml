@@ -6599,7 +6599,7 @@ components:
           required: [wwid]
           properties:
             wwid: {type: string, description: As multipath -ll shows it}
-            reservations: {type: boolean, description: "The hosts reserve the LUN (SCSI-3), so that a failed one can be locked out. It can't be changed later."}
+            reservations: {type: boolean, description: "The hosts reserve the LUN (SCSI-3), so that a failed one is locked out. Left out: as soon as the array passes a trial of preempt and abort. True: also without that command. False: never. It can't be changed later."}
             thin: {type: boolean, description: 'A disk takes room as its guest writes. False: each disk and snapshot takes the whole size at once. Default: true'}
         sharedPath: {type: object, required: [path], properties: {path: {type: string}}}
         local: {type: boolean, description: "`sharedPath` is a folder of the cluster's only host. Hosts that join later do not get it"}

@@ -150,11 +150,12 @@ public sealed interface Event {
     /**
      * Answer to {@link Command.LockOut}.
      *
-     * @param confirmed the storage refuses the host, and nothing of it is still being carried out there
+     * @param confirmed the storage refuses the host, and nothing of it is carried out beyond the datastore's bound
+     * @param drained a SAN has also ended the writes that it had taken from the host
      * @param detail what was done, or what went wrong
      */
     record LockOutDone(
-            Now now, HostId host, DatastoreId datastore, OperationId operation, boolean confirmed, String detail)
+            Now now, HostId host, DatastoreId datastore, OperationId operation, boolean confirmed, boolean drained, String detail)
             implements Event {}
 
     /** Answer to {@link Command.LetIn}. */

@@ -63,6 +63,9 @@ final class World {
     long lockOutMillis = 50;
     /** The storage answers no lock-out. */
     boolean storageDead;
+    /** A SAN that locks a host out also ends the writes that it has taken from it. */
+    boolean arrayDrains;
+
 
     long copyMillis = 500;
     /** Guests do not react to the power button. */
@@ -487,7 +490,7 @@ final class World {
                 after(lockOutMillis, () -> {
                     boolean done = !storageDead && host.obeys(lock.operation());
                     host.lockedOut |= done;
-                    feed(new Event.LockOutDone(now(), host.id, lock.datastore().id(), lock.operation(), done, "test"));
+                    feed(new Event.LockOutDone(now(), host.id, lock.datastore().id(), lock.operation(), done, done && arrayDrains, "test"));
                 });
             case Command.LetIn let ->
                 after(lockOutMillis, () -> {

@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
@@ -58,6 +59,33 @@ class SanRoutesTest {
                     .containsExactly("false", "false");
             aHostWithoutAPromiseAlarms(manager);
         }
+    }
+
+    @Test
+    void aSanGetsReservationsWhenItsArrayPassesTheTrialUnlessAPersonSaysNo(@TempDir Path directory) {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 2, 0);
+            LunStatus.Builder lun = LunStatus.newBuilder().setKnowsThin(true).setReservable(true);
+            lun.addPathsBuilder().setFrom("a").setTo("x").setUp(true);
+            lun.addPathsBuilder().setFrom("b").setTo("y").setUp(true);
+            agents.lun = lun.build();
+            assertThat(isReserved(manager.post("/datastores", SAN).body())).isFalse();
+
+            agents.lun = lun.setKnowsAbort(true).build();
+            manager.post("/datastores", RESERVED.replace("true", "false").replace("\"reserved\"", "\"never\""));
+            String fresh = SAN.replace("array", "fresh").replace("0001", "0003");
+            assertThat(isReserved(manager.post("/datastores", fresh).body())).isTrue();
+
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> isReserved(manager.get("/datastores/array").body()));
+            assertThat(isReserved(manager.get("/datastores/never").body())).isFalse();
+        }
+    }
+
+    private static boolean isReserved(JsonNode datastore) {
+        return datastore.required("san").required("reservations").asBoolean();
     }
 
     @Test

@@ -422,7 +422,7 @@ final class CoreSabotages {
             for (Command command : step.commands()) {
                 if (command instanceof Command.LockOut out) {
                     Event done = new Event.LockOutDone(
-                            event.now(), out.host(), out.datastore().id(), out.operation(), true, "");
+                            event.now(), out.host(), out.datastore().id(), out.operation(), true, false, "");
                     return both(step, super.step(step.state(), done));
                 }
             }

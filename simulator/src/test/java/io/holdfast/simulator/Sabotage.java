@@ -127,6 +127,7 @@ enum Sabotage {
 
     // Writes in flight, and fenced hosts.
     START_IGNORES_WRITES_IN_FLIGHT(cut("StartOrder", "WritesInFlight.possible", false)),
+    LOCK_OUT_WITHOUT_A_DRAIN_ENDS_THE_WAIT(cut("SanWrites.drainedGeneration", "drained", true)),
     WAKE_IGNORES_WRITES_IN_FLIGHT(cut("ParkedRuns", "holdWake", false)),
     FENCED_HOST_STAYS_OFF(cut("SuspectProbing", "FencedHosts.read", null)),
 

@@ -28,8 +28,9 @@ final class DatastorePlace {
     @Option(names = "--thick", description = "With --san: each disk and snapshot takes its whole size at once")
     boolean thick;
 
-    @Option(names = "--reservations", description = "With --san: lock a failed host out by a SCSI-3 reservation")
-    boolean reservations;
+    @Option(names = "--reservations", negatable = true, description = "With --san: lock a failed host out by a SCSI-3 reservation. Default: where the array passes a trial")
+    @Nullable
+    Boolean reservations;
 
     @Option(
             names = "--iscsi",
@@ -93,7 +94,7 @@ final class DatastorePlace {
         if ((ceph == null) != (cephUser == null)) {
             throw root.wrong("--ceph and --ceph-username need each other");
         }
-        if (reservations && san == null) {
+        if (reservations != null && san == null) {
             throw root.wrong("--reservations needs --san");
         }
         if (nfsVersion != null && nfs == null) {
@@ -119,7 +120,7 @@ final class DatastorePlace {
         } else if (nfs != null) {
             body.nfs(nfs(root, nfs, nfsVersion));
         } else if (san != null) {
-            body.san(new Api.NewDatastore.San().wwid(san).thin(!thick).reservations(Given.flag(reservations)));
+            body.san(new Api.NewDatastore.San().wwid(san).thin(!thick).reservations(reservations));
         } else if (iscsi != null) {
             body.iscsi(iscsi(root, iscsi).leaseLun(leaseLun));
             if (leaseLun == null) {

@@ -7,7 +7,8 @@ import io.holdfast.core.leadership.OperationId;
  *
  * @param first the first command of this suspicion; the answer to it or to a later one counts
  * @param sentNanos when the last command was sent, monotonic
- * @param confirmed the storage says that it refuses the host, and that nothing of it is still being carried out
+ * @param confirmed the storage says that it refuses the host
+ * @param drained a SAN says that nothing of the host is still being carried out either
  * @param method what the storage did, for people
  */
-public record LockOutTry(OperationId first, long sentNanos, boolean confirmed, String method) {}
+public record LockOutTry(OperationId first, long sentNanos, boolean confirmed, boolean drained, String method) {}

@@ -159,10 +159,15 @@ public record Datastore(
          *
          * @param wwid as multipath-tools names the LUN
          * @param thin a logical volume grows with what its guest writes; false: it has room for the whole disk
+         * @param triesReservations the hosts begin to reserve the LUN as soon as the array passes a trial
          */
-        record San(String wwid, boolean thin) implements Location {
+        record San(String wwid, boolean thin, boolean triesReservations) implements Location {
             /** The form of a WWID. */
             public static final String WWID = "[0-9A-Za-z][0-9A-Za-z._-]{7,119}";
+
+            public San(String wwid, boolean thin) {
+                this(wwid, thin, false);
+            }
         }
 
         /**
@@ -187,6 +192,11 @@ public record Datastore(
     /** This datastore, reached in another way. */
     public Datastore withLocation(Location other) {
         return new Datastore(id, name, other, lockOutDriver, expiryProves, inFlightMillis);
+    }
+
+    /** This SAN, with hosts that reserve its LUN. */
+    public Datastore withReservations() {
+        return new Datastore(id, name, location, SCSI_DRIVER, expiryProves, inFlightMillis);
     }
 
     /** This datastore under another name. */

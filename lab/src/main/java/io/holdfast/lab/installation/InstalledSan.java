@@ -48,9 +48,9 @@ public final class InstalledSan {
         this.storage = storage;
     }
 
-    /** As readers put in the WWID of their own LUN. */
+    /** As readers put in the WWID of their own LUN. tgt fails the trial, so it gets reservations only when asked. */
     public static String named(String page) {
-        return page.replace(WWID_ON_PAGE, WWID);
+        return page.replace("--san " + WWID_ON_PAGE, "--san " + WWID + " --reservations");
     }
 
     /** Serves that file as the LUN {@link #WWID}, over two networks. */

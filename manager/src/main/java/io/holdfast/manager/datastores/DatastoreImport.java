@@ -160,7 +160,7 @@ record DatastoreImport(
         Datastore.Location location = asked.location();
         String driver = asked.lockOutDriver();
         if (location instanceof Datastore.Location.San san) {
-            location = new Datastore.Location.San(san.wwid(), former.thin());
+            location = new Datastore.Location.San(san.wwid(), former.thin(), san.triesReservations());
             driver = former.reserved() ? Datastore.SCSI_DRIVER : null;
         }
         DatastoreId id = header.isEmpty() ? former.id() : new DatastoreId(header);

@@ -141,9 +141,10 @@ public final class DatastoreRoutes {
         }
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields);
-        Datastore datastore = asked(loop, fields);
-        SanFields.check(loop.state(), datastore, calls);
-        requireBlank(loop.state(), datastore);
+        Datastore wanted = asked(loop, fields);
+        SanFields.check(loop.state(), wanted, calls);
+        requireBlank(loop.state(), wanted);
+        Datastore datastore = SanFields.afterTrial(loop.state(), wanted, calls);
         State before = loop.state();
         try {
             prove(calls, before, datastore);

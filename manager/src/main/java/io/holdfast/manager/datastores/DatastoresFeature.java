@@ -25,6 +25,7 @@ public final class DatastoresFeature {
         SanWatch san = new SanWatch(frame::wallMillis, frame.alarms()::tell);
         san.start(frame.workers(), frame.clusters()::states, new SanRequests(frame.calls()));
         frame.alarms().add(san::alarms);
+        new ReservationTrials(frame.clusters(), frame.calls()).start(frame.workers());
         frame.serve(new DatastoreRoutes(
                         frame.clusters(),
                         frame.directory(),

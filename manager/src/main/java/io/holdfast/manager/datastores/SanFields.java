@@ -1,5 +1,6 @@
 package io.holdfast.manager.datastores;
 
+import io.holdfast.protocol.agent.LunPath;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.Grants;
@@ -22,9 +23,7 @@ public final class SanFields {
     private SanFields() {}
 
     static Datastore.Location.San read(Fields fields) {
-        var san = new Datastore.Location.San(fields.text("wwid"), fields.flag("thin", true));
-        // Its value counts in withDriver.
-        boolean unused = fields.flag("reservations", false);
+        var san = new Datastore.Location.San(fields.text("wwid"), fields.flag("thin", true), fields.flag("reservations", true));
         fields.end();
         refuse(LunRules.malformed(san));
         return san;
@@ -34,8 +33,7 @@ public final class SanFields {
     static Datastore withDriver(Datastore datastore, Fields request) {
         Fields san = request.object("san");
         return san != null && san.flag("reservations", false)
-                ? new Datastore(datastore.id(), datastore.name(), datastore.location(), Datastore.SCSI_DRIVER, true)
-                : datastore;
+                ? datastore.withReservations() : datastore;
     }
 
     /** Refuses a SAN that breaks one of the {@link LunRules} on some host. Other kinds pass. */
@@ -49,6 +47,28 @@ public final class SanFields {
                         san.thin() && !lun.getKnowsThin() ? LunRules.thickOnly(host.name()) : null));
             });
         }
+    }
+
+    /** The datastore with reservations if it is to try them, and each host's trial passes. Else it as it is. */
+    static Datastore afterTrial(State state, Datastore datastore, HostCalls calls) {
+        if (!awaitsTrial(datastore) || state.hosts().isEmpty()) {
+            return datastore;
+        }
+        Datastore reserved = datastore.withReservations();
+        return askHosts(state, reserved, calls).values().stream().allMatch(SanFields::passes) ? reserved : datastore;
+    }
+
+    static boolean awaitsTrial(Datastore datastore) {
+        return datastore.location() instanceof Datastore.Location.San san
+                && san.triesReservations()
+                && !datastore.reserved();
+    }
+
+    /** A path that is down could not be registered, and would refuse a guest's write when it returns. */
+    private static boolean passes(HostCalls.Work answer) {
+        return answer instanceof HostCalls.Work.Done done
+                && done.result().getLun().getKnowsAbort()
+                && done.result().getLun().getPathsList().stream().allMatch(LunPath::getUp);
     }
 
     private static Map<Host, HostCalls.Work> askHosts(State state, Datastore datastore, HostCalls calls) {

@@ -152,6 +152,7 @@ public final class CommandRunner {
             work = out ? ceph.lockOut(state, host, datastore) : ceph.letIn(state, host, datastore);
         }
         boolean done = work instanceof HostCalls.Work.Done;
+        boolean drained = work instanceof HostCalls.Work.Done answer && answer.result().getDrained();
         String detail = CephRequests.detail(work);
         LOG.info(
                 "{} of {} on {} {}: {}",
@@ -161,7 +162,7 @@ public final class CommandRunner {
                 done ? "done" : "failed",
                 detail);
         loop.learn(now -> out
-                ? new Event.LockOutDone(now, host, datastore.id(), command.operation(), done, detail)
+                ? new Event.LockOutDone(now, host, datastore.id(), command.operation(), done, drained, detail)
                 : new Event.LetInDone(now, host, datastore.id(), command.operation(), done, detail));
     }
 

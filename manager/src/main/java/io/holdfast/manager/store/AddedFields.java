@@ -108,6 +108,7 @@ final class AddedFields {
             Field.of(Bmc.class, "timeoutMillis", "20000"),
             Field.of(Bmc.class, "outlets", "[]"),
             Field.of(Location.SharedPath.class, "nfs", "null"),
+            Field.of(Location.San.class, "triesReservations", "true"),
             Field.of(ClusterSettings.class, "moves", "{\"network\":\"\",\"streams\":4,\"longestPauseMillis\":2000}"),
             Field.of(ClusterSettings.class, "hardwareAction", "\"ALARM\""),
             Field.of(Drill.Outcome.class, "services", "[]"),

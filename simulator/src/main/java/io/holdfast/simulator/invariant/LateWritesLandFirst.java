@@ -15,17 +15,18 @@ import java.util.Map;
 
 /**
  * Section 3: a storage may hold a write for its bound. Until then nobody writes those disks, not even a woken run,
- * unless a start has had the storage refuse that write.
+ * unless a start has had the storage refuse that write, or a lock-out has drained its host.
  */
 public final class LateWritesLandFirst implements Invariant {
     /** @param stoppable false: root has sent it, or it goes to a shared disk, so it passes a lock-out on NFS */
-    private record Held(DatastoreId datastore, boolean stoppable, long untilNanos) {}
+    private record Held(DatastoreId datastore, SimHost sender, boolean stoppable, long sentNanos, long untilNanos) {}
 
     private final Map<VmId, List<Held>> held = new HashMap<>();
 
     private List<Held> heldOf(World world, SimProcess process) {
         List<Held> writes = held.computeIfAbsent(process.vm.id(), _ -> new ArrayList<>());
-        writes.removeIf(write -> write.untilNanos() <= world.now());
+        writes.removeIf(write -> write.untilNanos() <= world.now()
+ || world.storage(write.datastore()).drainedSince(write.sender().index, write.sentNanos()));
         return writes;
     }
 
@@ -46,15 +47,15 @@ public final class LateWritesLandFirst implements Invariant {
     @Override
     public void parked(World world, SimProcess process, SimHost host) {
         for (DatastoreId id : process.writable()) {
-            // A lock-out has dropped what the storage held of this host.
+            // The storage has dropped what it held of this host, and takes nothing more.
             if (world.start.datastores().get(id) instanceof Datastore datastore
-                    && !world.storage(id).refuses(host.index)) {
+                    && !world.storage(id).drainedSince(host.index, world.now())) {
                 boolean stoppable = process.hasGuest()
                         && process.vm.disks().stream()
                                 .noneMatch(disk ->
                                         disk.shared() && disk.datastore().equals(id));
                 heldOf(world, process)
-                        .add(new Held(id, stoppable, world.now() + 1_000_000L * datastore.inFlightMillis()));
+                        .add(new Held(id, host, stoppable, world.now(), world.now() + 1_000_000L * datastore.inFlightMillis()));
             }
         }
     }

@@ -29,6 +29,10 @@ public final class SimStorage {
 
     private final boolean[] refused;
     private final @Nullable OperationId[] lastOrders;
+    /** By host: the order that has drained it since it is refused, and when one last did. */
+    private final @Nullable OperationId[] drainedBy;
+
+    private final long[] drainedAt;
     /** Operations of a client that is dead may still wait in here, longer than the bound X (Ceph). */
     final boolean operationsWait;
 
@@ -61,6 +65,8 @@ public final class SimStorage {
         renewedAt = new long[hosts];
         refused = new boolean[hosts];
         lastOrders = new OperationId[hosts];
+        drainedBy = new OperationId[hosts];
+        drainedAt = new long[hosts];
         unplugged = new int[hosts];
         repeating = new int[hosts];
         slots = new SlotContent[hosts];
@@ -176,13 +182,35 @@ public final class SimStorage {
             return false;
         }
         lastOrders[host] = order;
+        if (on && !refused[host] && drains(host, order)) {
+            drainedBy[host] = order;
+            drainedAt[host] = world.now();
+        } else if (!on) {
+            drainedBy[host] = null;
+        }
         refused[host] = on;
         return true;
+    }
+
+    /** Ceph always ends the writes that it has taken from a refused host. A SAN does so every second time. */
+    private boolean drains(int host, OperationId order) {
+        return !world.start.datastores().get(id).reserved() || (order.counter() + host) % 2 == 0;
+    }
+
+    /** This order has ended the writes that the storage had taken from the host. */
+    boolean drainedBy(int host, OperationId order) {
+        return order.equals(drainedBy[host]);
+    }
+
+    /** Nothing can land any more that the host has sent up to this instant. */
+    public boolean drainedSince(int host, long nanos) {
+        return (refused[host] && drainedBy[host] != null) || drainedAt[host] > nanos;
     }
 
     /** A person lets a host in again whose lock-out no database remembers. */
     public void letInByHand(int host) {
         refused[host] = false;
+        drainedBy[host] = null;
     }
 
     private void drain(ArrayDeque<Runnable> queue, long afterNanos) {

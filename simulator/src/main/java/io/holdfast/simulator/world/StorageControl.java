@@ -69,16 +69,17 @@ public final class StorageControl {
         } else if (obeyed) {
             world.truth.letIn(host);
         }
+        boolean drained = obeyed && storage.drainedBy(host.index, command.operation());
         if (dead[storage.index] == 0) {
-            world.at(world.now() + OVER + delay(storage), () -> manager.learn(now -> answer(now, command, obeyed)));
+            world.at(world.now() + OVER + delay(storage), () -> manager.learn(now -> answer(now, command, obeyed, drained)));
         }
     }
 
-    private static Event answer(Now now, Command.ToStorage command, boolean obeyed) {
+    private static Event answer(Now now, Command.ToStorage command, boolean obeyed, boolean drained) {
         String detail = obeyed ? "played" : "a newer order has been carried out";
         return switch (command) {
             case Command.LockOut out ->
-                new Event.LockOutDone(now, out.host(), out.datastore().id(), out.operation(), obeyed, detail);
+                new Event.LockOutDone(now, out.host(), out.datastore().id(), out.operation(), obeyed, drained, detail);
             case Command.LetIn in ->
                 new Event.LetInDone(now, in.host(), in.datastore().id(), in.operation(), obeyed, detail);
         };

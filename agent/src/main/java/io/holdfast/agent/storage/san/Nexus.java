@@ -19,6 +19,11 @@ interface Nexus {
     /** @param counter grows with each registration and each preemption */
     record Keys(int counter, Set<Long> keys) {}
 
+    /** The LUN's reservation: its type, and the key of the path that holds it. */
+    record Held(int type, long key) {
+        static final Held NONE = new Held(UNRESERVED, 0);
+    }
+
     /** @param durable registrations can outlast the array's loss of power */
     record Abilities(boolean reserves, boolean durable) {}
 
@@ -44,8 +49,7 @@ interface Nexus {
 
     Keys keys() throws IOException;
 
-    /** The type of the LUN's reservation. */
-    int reservation() throws IOException;
+    Held reservation() throws IOException;
 
     /** Gives this path the key, whatever it had. The array lets everybody do that. */
     void register(long key, boolean durable) throws IOException;

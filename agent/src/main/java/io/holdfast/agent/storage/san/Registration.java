@@ -135,13 +135,17 @@ final class Registration {
         change(() -> writing.getFirst().write(LeaseAreaLayout.promiseOffset(lease.slot()), sector));
     }
 
-    /** Not while a host that has promised has no key, as after an array's restart: it could not register any more. */
+    /**
+     * Not before every host that uses the LUN has registered all its paths, which its promise shows. Its guests would be
+     * refused. And one that has promised and has no key, as after an array's restart, could not register any more.
+     */
     private static void reserve(Lease lease, Reservation lun, Nexus.Keys keys) throws IOException {
-        if (Reservation.foreign(keys) || Nexus.any(lun.paths(), Nexus::reservation) != Nexus.UNRESERVED) {
+        if (Reservation.foreign(keys) || Nexus.any(lun.paths(), Nexus::reservation).type() != Nexus.UNRESERVED) {
             return;
         }
         for (int peer : lease.peers()) {
-            if (!keys.keys().contains(Reservation.key(peer)) && !(lun.promise(peer) instanceof Decoded.Empty)) {
+            boolean promised = !(lun.promise(peer) instanceof Decoded.Empty);
+            if (promised ? !keys.keys().contains(Reservation.key(peer)) : lun.isTaken(peer)) {
                 return;
             }
         }

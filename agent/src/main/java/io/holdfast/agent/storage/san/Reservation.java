@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage.san;
 
+import java.util.Arrays;
 import io.holdfast.agent.system.ScsiDevice;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -49,7 +50,7 @@ record Reservation(List<? extends Nexus> paths) {
         if (foreign(keys)) {
             throw new IOException("the LUN has a key that is not Holdfast's; is reservation_key in multipath.conf?");
         }
-        if (Nexus.any(paths, Nexus::reservation) != Nexus.REGISTRANTS_ONLY) {
+        if (Nexus.any(paths, Nexus::reservation).type() != Nexus.REGISTRANTS_ONLY) {
             throw new IOException("the LUN is not reserved; that waits until each of its hosts has registered");
         }
         return keys;
@@ -58,18 +59,20 @@ record Reservation(List<? extends Nexus> paths) {
     /**
      * Returns when the array takes no write of the victim any more, as long as this generation of its lease lasts.
      *
-     * @return true: the array has also aborted the writes that it had taken
+     * @return true: the array has also ended the writes that it had taken. That is believed only of a victim that has
+     *     held the reservation. For any other, Linux' target confirms the abort and carries the writes out all the same
      * @throws IOException nothing is proven
      */
     boolean lockOut(int own, int victim, long generation) throws IOException {
         boolean registered = guarded().keys().contains(key(victim));
         // First, so that a late request leaves a host alone that has come back.
         requirePromise(victim, generation);
+        boolean holder = Nexus.any(paths, Nexus::reservation).key() == key(victim);
         boolean aborted = registered && preempt(key(own), key(victim));
         if (!keepsOut(victim, generation)) {
             throw new IOException("the array still lists the host's key");
         }
-        return aborted;
+        return aborted && holder;
     }
 
     /**
@@ -91,6 +94,27 @@ record Reservation(List<? extends Nexus> paths) {
             }
         }
         throw new IOException("the LUN's registrations keep changing");
+    }
+
+    /**
+     * Whether the array knows preempt and abort. For a LUN without keys: the request then hits nobody, and an array
+     * that knows it answers with a conflict.
+     */
+    boolean knowsAbort() throws IOException {
+        return Nexus.any(paths, path -> {
+            try {
+                path.preempt(key(LeaseAreaLayout.SLOTS), key(LeaseAreaLayout.SLOTS + 1), true);
+                return false;
+            } catch (ScsiDevice.Refused refused) {
+                return refused.conflict();
+            }
+        });
+    }
+
+    /** Whether a host has ever written this lease slot. */
+    boolean isTaken(int slot) throws IOException {
+        byte[] sector = Nexus.any(paths, path -> path.read(LeaseAreaLayout.slotOffset(slot)));
+        return !Arrays.equals(sector, new byte[sector.length]);
     }
 
     private void requirePromise(int victim, long generation) throws IOException {

@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage.san;
 
+import io.holdfast.protocol.agent.LunStatus;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
@@ -29,16 +30,21 @@ public final class Reservations {
         registration = new Registration(() -> Tools.pause(holder.inFlightNanos()));
     }
 
-    /** Whether the array offers the reservation, and nobody has registered there. Writes nothing. */
-    static boolean possible(String wwid) {
+    /** Tries whether the array offers the reservation, and nobody has registered there. Changes nothing. */
+    static LunStatus tryOut(String wwid) {
         try {
-            return ScsiNexus.use(
-                    wwid,
-                    paths -> Nexus.any(paths, Nexus::abilities).reserves()
-                            && Nexus.any(paths, Nexus::keys).keys().isEmpty());
+            return ScsiNexus.use(wwid, paths -> {
+                Reservation lun = new Reservation(paths);
+                boolean free = Nexus.any(paths, Nexus::abilities).reserves()
+                        && lun.keys().keys().isEmpty();
+                return LunStatus.newBuilder()
+                        .setReservable(free)
+                        .setKnowsAbort(free && lun.knowsAbort())
+                        .build();
+            });
         } catch (IOException e) {
-            LOG.info("LUN {} offers no reservations: {}", wwid, e.getMessage());
-            return false;
+            LOG.debug("LUN {} offers no reservations: {}", wwid, e.getMessage());
+            return LunStatus.getDefaultInstance();
         }
     }
 
@@ -84,14 +90,14 @@ public final class Reservations {
                 .findFirst()
                 .orElseThrow(() -> new IOException("the host is no peer of this one"))
                 .getLeaseSlot();
-        boolean aborted = ScsiNexus.use(
+        boolean drained = ScsiNexus.use(
                 wwid, paths -> new Reservation(paths).lockOut(holder.slot(), victim, request.getGeneration()));
-        if (!aborted) {
+        if (!drained) {
             // The core adds the datastore's own bound.
             Tools.pause(1_000_000L * holder.welcome().get().getLease().getInFlightMillis());
         }
-        return done.setMessage("SCSI-3 key 0x" + Long.toHexString(Reservation.key(victim)) + " preempted"
-                + (aborted ? " and aborted" : ", writes in flight awaited"));
+        return done.setDrained(drained).setMessage("SCSI-3 key 0x" + Long.toHexString(Reservation.key(victim)) + " preempted"
+                + (drained ? " and aborted" : ", writes in flight awaited"));
     }
 
     private CommandResult.Builder promises(Reservation lun, CommandResult.Builder done) throws IOException {

@@ -93,9 +93,9 @@ record ScsiNexus(ScsiDevice device) implements Nexus {
     }
 
     @Override
-    public int reservation() throws IOException {
+    public Held reservation() throws IOException {
         ByteBuffer answer = in(READ_RESERVATION, 24);
-        return answer.getInt(4) == 0 ? UNRESERVED : answer.get(21) & 0x0f;
+        return answer.getInt(4) == 0 ? Held.NONE : new Held(answer.get(21) & 0x0f, answer.getLong(8));
     }
 
     @Override

@@ -110,7 +110,7 @@ public final class VolumeGroups {
         Tools.run(List.of("lvm", "version"));
         return LunPaths.read(LunPaths.ask("status", device), SYS)
                 .setKnowsThin(true)
-                .setReservable(lun.getReserved() && Reservations.possible(lun.getWwid()))
+                .mergeFrom(lun.getReserved() ? Reservations.tryOut(lun.getWwid()) : LunStatus.getDefaultInstance())
                 .build();
     }
 

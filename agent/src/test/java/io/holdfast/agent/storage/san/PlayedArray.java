@@ -16,6 +16,7 @@ final class PlayedArray {
     final List<Runnable> inFlight = new ArrayList<>();
 
     boolean reserved;
+    long holder;
     boolean aborts = true;
     boolean durable = true;
     /** The next registration gets no answer. */
@@ -86,9 +87,9 @@ final class PlayedArray {
         }
 
         @Override
-        public int reservation() {
+        public Held reservation() {
             next();
-            return reserved ? REGISTRANTS_ONLY : UNRESERVED;
+            return reserved ? new Held(REGISTRANTS_ONLY, holder) : Held.NONE;
         }
 
         @Override
@@ -105,6 +106,7 @@ final class PlayedArray {
             next();
             allowIf(!reserved && registered.containsKey(this));
             reserved = true;
+            holder = key;
         }
 
         @Override
@@ -115,6 +117,7 @@ final class PlayedArray {
             }
             allowIf(registered.containsKey(this) && registered.containsValue(victim));
             registered.values().removeIf(each -> each == victim);
+            holder = holder == victim ? key : holder;
             counter++;
         }
 

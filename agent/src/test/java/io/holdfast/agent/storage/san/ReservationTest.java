@@ -3,6 +3,8 @@ package io.holdfast.agent.storage.san;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.lease.LeaseAreaLayout;
+import java.util.Set;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A lock-out that has counted holds for the rest of the victim's generation, whatever the victim's agent does. */
 class ReservationTest {
     /** More than a lock-out sends. */
-    private static final int MOST_COMMANDS = 12;
+    private static final int MOST_COMMANDS = 13;
 
     private PlayedArray array;
     private Host victim;
@@ -99,6 +101,37 @@ class ReservationTest {
         assertThat(proven(1)).as("a late request").isFalse();
         assertThat(victim.whole()).isTrue();
         assertThat(proven(2)).isTrue();
+    }
+
+    @Test
+    void theAbortOfAHostThatDidNotHoldTheReservationIsNotBelieved() throws IOException {
+        assertThat(new Reservation(victim.paths).lockOut(victim.slot, other.slot, 1)).isFalse();
+        assertThat(other.writes()).isFalse();
+    }
+
+    @Test
+    void theTrialTellsWhetherTheArrayKnowsTheAbortAndChangesNothing() throws IOException {
+        array = new PlayedArray();
+        Reservation lun = new Reservation(new Host(1).paths);
+        assertThat(lun.knowsAbort()).isTrue();
+        array.aborts = false;
+        assertThat(lun.knowsAbort()).isFalse();
+        assertThat(lun.keys()).isEqualTo(new Nexus.Keys(0, Set.of()));
+    }
+
+    @Test
+    void aLunInUseIsNotReservedBeforeEveryHostHasRegisteredAllItsPaths() throws IOException {
+        array = new PlayedArray();
+        Host early = new Host(1);
+        Host late = new Host(2);
+        late.paths.getFirst().write(LeaseAreaLayout.slotOffset(late.slot), new byte[] {1});
+        early.settle();
+        late.paths.getFirst().register(Reservation.key(late.slot), true);
+        early.settle();
+        assertThat(late.paths).allMatch(PlayedArray.Port::writes);
+        late.settle();
+        assertThat(array.reserved).isTrue();
+        assertThat(late.whole()).isTrue();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.holdfast.core.decision.detection;
 
+import io.holdfast.core.decision.recovery.SanWrites;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.LeaseView;
@@ -94,6 +95,7 @@ public final class SuspectProbing {
         return turn.hosts().size() > Cluster.CROWD
                 && turn.health(host).hasVerdict(Verdict.DEAD)
                 && turn.liveOn(host).isEmpty()
+                && !SanWrites.mayLand(turn, host)
                 && turn.stored().straying().isEmpty();
     }
 

@@ -78,6 +78,7 @@ public final class IsolationProofs {
                 endByProof(turn, turn.liveHere(id, host), proofs, leases);
             }
         }
+        StorageFencing.afterLastRun(turn, host, leases, whole != null);
         StrayRuns.seek(turn, host, leases);
         if (!leases.newest().isEmpty()) {
             watchRung(turn, host, leases);

@@ -1,5 +1,8 @@
 package io.holdfast.core.decision.isolation;
 
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.recovery.SanWrites;
 import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
@@ -57,7 +60,7 @@ public final class StorageFencing {
         remember(turn, host, datastore.id(), leases);
         LockOutTry before = suspicion.lockOuts().get(datastore.id());
         OperationId first = before == null ? operation : before.first();
-        turn.put(host, suspicion.withLockOut(datastore.id(), new LockOutTry(first, turn.nanos(), false, "")));
+        turn.put(host, suspicion.withLockOut(datastore.id(), new LockOutTry(first, turn.nanos(), false, false, "")));
         turn.commands.add(new Command.LockOut(operation, host, datastore));
         turn.letIns = turn.letIns.minus(HostCapacity.key(host, datastore.id()));
         FailoverStory.rung(turn, host, Message.RUNG_LOCK_OUT_ASKED, datastore.name());
@@ -109,12 +112,41 @@ public final class StorageFencing {
                 event.host(),
                 suspicion.withLockOut(
                         event.datastore(),
-                        new LockOutTry(sent.first(), sent.sentNanos(), event.confirmed(), event.detail())));
+                        new LockOutTry(sent.first(), sent.sentNanos(), event.confirmed(), event.confirmed() && event.drained(), event.detail())));
         if (!event.confirmed()) {
             String datastore = turn.name(event.datastore());
             FailoverStory.rung(turn, event.host(), Message.RUNG_LOCK_OUT_FAILED, datastore, event.detail());
+        } else if (turn.datastores().get(event.datastore()) instanceof Datastore san && san.reserved()) {
+            SanWrites.lockedOut(turn, new Proof.LockedOut(event.host(), turn.wall(), san.id(), event.detail()));
         }
         return true;
+    }
+
+    /**
+     * Has each SAN refuse a host whose runs there have ended by another proof, while their writes may still land. The
+     * host must be off or past its lease, and have no run left there. So this hits no guest.
+     */
+    static void afterLastRun(StepDraft turn, HostId host, LeaseView leases, boolean off) {
+        for (DatastoreId id : turn.host(host).datastores()) {
+            if (turn.datastores().get(id) instanceof Datastore san
+                    && san.reserved()
+                    && SanWrites.mayLand(turn, host, id, leases.generation(id))
+                    && due(turn, turn.suspicion(host), san)
+                    && (off || expired(turn, host, id, leases))
+                    && turn.liveOn(host).stream().noneMatch(vm -> uses(turn, turn.liveHere(vm, host), id))) {
+                send(turn, host, san, leases);
+            }
+        }
+    }
+
+    private static boolean expired(StepDraft turn, HostId host, DatastoreId datastore, LeaseView leases) {
+        return leases.newest().stream()
+                .anyMatch(seen -> seen.observation().datastore().equals(datastore) && Grants.expired(turn, host, seen));
+    }
+
+    private static boolean uses(StepDraft turn, Placement run, DatastoreId datastore) {
+        return run.generationOn(datastore) != 0
+                || (turn.vms().get(run.vm()) instanceof Vm vm && vm.writableDatastores().contains(datastore));
     }
 
     /**

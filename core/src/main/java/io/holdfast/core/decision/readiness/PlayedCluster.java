@@ -208,7 +208,7 @@ final class PlayedCluster {
             }
             case Command.PowerOn ignored -> null;
             case Command.LockOut lock ->
-                new Event.LockOutDone(now, id, lock.datastore().id(), lock.operation(), true, "");
+                new Event.LockOutDone(now, id, lock.datastore().id(), lock.operation(), true, false, "");
             case Command.LetIn let ->
                 new Event.LetInDone(now, id, let.datastore().id(), let.operation(), true, "");
         };

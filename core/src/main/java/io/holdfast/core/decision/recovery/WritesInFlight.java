@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A proof says that a run sends no more writes. Writes that it has sent may still wait in an array or a network. So the
  * next run waits for the datastore's {@link Datastore#inFlightMillis}, whatever the proof was. An orderly end needs no
- * wait, and neither does a start that has the storage refuse the former writer ({@link FileLockOut}). A wake waits too:
+ * wait, and neither does a start that has the storage refuse the former writer ({@link FileLockOut}), or a host that a SAN has drained ({@link SanWrites}). A wake waits too:
  * the guest repeats its open writes, and the first copies must not land after later ones.
  */
 public final class WritesInFlight {
@@ -32,6 +32,9 @@ public final class WritesInFlight {
     /** Before the key of a volume whose former writer would pass a lock-out. */
     private static final String UNSTOPPABLE = "/unstoppable/";
 
+    /** After a key, before the name of one of several writers that it waits for. No name has this character. */
+    static final char BY = '\0';
+
     private WritesInFlight() {}
 
     /** Begins the wait. A null cause means that the end was not the agent's word. */
@@ -42,7 +45,12 @@ public final class WritesInFlight {
         }
         for (Disk disk : vm.disks()) {
             Datastore datastore = turn.datastores().get(disk.datastore());
-            if (datastore != null && !disk.readOnly()) {
+            if (datastore == null || disk.readOnly()) {
+                continue;
+            }
+            if (datastore.reserved()) {
+                SanWrites.ended(turn, run, datastore, key(datastore, disk));
+            } else {
                 begin(turn, datastore, key(datastore, disk));
                 if (!FileLockOut.stopsWriter(turn, vm, run.host(), disk)) {
                     begin(turn, datastore, UNSTOPPABLE + key(datastore, disk));
@@ -99,11 +107,18 @@ public final class WritesInFlight {
     }
 
     /** By the clock, because {@link #tick} runs only while VMs are being recovered. */
-    private static boolean lasts(StepDraft turn, String key) {
-        return turn.inFlightUntil.get(key) instanceof Long until && until > turn.nanos();
+    static boolean lasts(StepDraft turn, String key) {
+        var wait = turn.inFlightUntil.ceilingEntry(key);
+        while (wait != null && (wait.getKey().equals(key) || wait.getKey().startsWith(key + BY))) {
+            if (wait.getValue() > turn.nanos()) {
+                return true;
+            }
+            wait = turn.inFlightUntil.higherEntry(wait.getKey());
+        }
+        return false;
     }
 
-    private static void begin(StepDraft turn, Datastore datastore, String key) {
+    static void begin(StepDraft turn, Datastore datastore, String key) {
         long nanos = datastore.inFlightMillis()
                 * (1_000_000L + turn.settings().lease().clockRateErrorPpm());
         if (nanos > 0) {
