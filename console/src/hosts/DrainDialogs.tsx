@@ -88,6 +88,9 @@ function DrainDialog({ things: hosts, kind, onClose }: Props & { kind: Exclude<W
           </p>
         ),
       )}
+      {kind === "reboot" && vms.some((vm) => vm.policy === "conditional") ? (
+        <p className="muted">{words.t("hostDrain.noRoom")}</p>
+      ) : null}
       {kind !== "maintenance" ? <p className="muted">{words.t("hostDrain.byHand")}</p> : null}
       {kind === "maintenance" && vms.length > 0 ? (
         <>

@@ -16,6 +16,7 @@ function wayOut(vm: Schemas["Vm"]): Fate {
 export function fateOf(vm: Schemas["Vm"], work: Work, policy: Schemas["ShutdownPolicy"]): Fate {
   if (work === "closed") return "stay";
   if (work === "maintenance" || policy === "migrate") return wayOut(vm);
-  if (policy === "conditional") return work === "reboot" ? "freeze" : "failover";
-  return policy;
+  if (policy !== "conditional") return policy;
+  if (wayOut(vm) === "migrate") return "migrate";
+  return work === "reboot" ? "freeze" : "failover";
 }

@@ -19,7 +19,7 @@ const fate = (name: string) => document.querySelector(`[data-fate="${name}"] str
 
 it.each([
   ["maintenance", MaintenanceDialog, { migrate: "web", cold: "dongle", blocks: "cad" }],
-  ["a reboot", RebootDialog, { freeze: "web, dongle, cad" }],
+  ["a reboot", RebootDialog, { migrate: "web", freeze: "dongle, cad" }],
 ])("%s names what becomes of each VM", async (_, Dialog, fates) => {
   const items = [
     apiVm("web", "host2"),

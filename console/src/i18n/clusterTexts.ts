@@ -124,7 +124,7 @@ export const clusterEn = {
     minimumHosts: "And at least so many hosts",
     windowMillis: "Within this time",
     choice: {
-      conditional: "Reboot: VMs wait. Shutdown: they start elsewhere",
+      conditional: "VMs migrate. Those that cannot are shut down",
       failover: "VMs shut down and start elsewhere",
       freeze: "VMs shut down and wait for the host",
       migrate: "VMs migrate away while they run",
@@ -322,7 +322,7 @@ export const clusterZh: typeof clusterEn = {
     minimumHosts: "且不少于此台数",
     windowMillis: "在此时间内",
     choice: {
-      conditional: "重启时虚拟机等待；关机时在其他主机启动",
+      conditional: "虚拟机热迁移；无法迁移的则关机",
       failover: "虚拟机关机后在其他主机启动",
       freeze: "虚拟机关机并等待主机恢复",
       migrate: "虚拟机热迁出",

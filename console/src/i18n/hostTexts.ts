@@ -101,7 +101,8 @@ export const hostEn = {
     mayPowerOff: "These allow a power-off if they neither migrate nor shut down:",
     waits: "The work waits for a virtual machine that finds no other host.",
     byHand:
-      "This only prepares the host. Its page tells you when to reboot it or switch it off. To keep virtual machines running, enter maintenance mode instead.",
+      "This only prepares the host. Its page tells you when to reboot it or switch it off.",
+    noRoom: "A virtual machine for which no other host has room is shut down instead of migrated.",
     paused: "HA is paused, so no virtual machine migrates until you resume it.",
   },
   hostBmc: {
@@ -273,7 +274,8 @@ export const hostZh: typeof hostEn = {
     freeze: "以下虚拟机将关机，直到此主机重新开机后才会启动：",
     mayPowerOff: "以下虚拟机若既无法迁移也无法关机，允许被强制断电：",
     waits: "若某台虚拟机找不到其他主机，维护会一直等待。",
-    byHand: "此操作只做准备，主机页面会提示何时可以重启或关机。若要让虚拟机持续运行，请改用维护模式。",
+    byHand: "此操作只做准备，主机页面会提示何时可以重启或关机。",
+    noRoom: "如果其他主机没有资源接收某台虚拟机，它会被关机，而不是迁移。",
     paused: "HA 已暂停，恢复之前不会迁移任何虚拟机。",
   },
   hostBmc: {

@@ -88,8 +88,7 @@ export const vmPageEn = {
     to: "Migrate to {{host}}",
     liveMeans: "The guest goes on running while its memory is copied to the new host.",
     onlyCold: "{{condition}}, so a live migration is not possible.",
-    coldMeans:
-      "The guest is shut down, and started on the new host. If it takes longer than its time to shut down, its power is cut.",
+    coldMeans: "The guest is shut down, and started on the new host. If it does not shut down, an alarm says so.",
     cold: "Stop and start it, instead of a live migration",
     free: "Free memory",
     verdict: "Does it fit?",
@@ -322,7 +321,7 @@ export const vmPageZh: typeof vmPageEn = {
     to: "迁移到 {{host}}",
     liveMeans: "内存复制到新主机期间，客户机保持运行。",
     onlyCold: "{{condition}}，因此无法热迁移。",
-    coldMeans: "客户机将关机，再在新主机上启动；超过关机宽限时间则强制断电。",
+    coldMeans: "客户机将关机，再在新主机上启动；如果它没有关机，会触发告警。",
     cold: "停止后再启动，不使用热迁移",
     free: "空闲内存",
     verdict: "是否可迁入",

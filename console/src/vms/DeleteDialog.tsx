@@ -56,7 +56,9 @@ export function DeleteDialog(props: DialogProps<Vm>) {
       isDanger
       isReady={!disks.isPending}
       send={async (vm) => {
-        const firmware = keepsFirmware && uefi?.has(vm.id) ? { keepFirmware: true } : {};
+        // Unless a person has declined, the manager keeps the TPM of a disk that stays.
+        const isChosen = keepsFirmware || firmwareChoice === false;
+        const firmware = isChosen && uefi?.has(vm.id) ? { keepFirmware: keepsFirmware } : {};
         const params = { path: { vm: vm.id }, query: { disks: withDisks, ...firmware } };
         succeed("vm", await client.DELETE("/vms/{vm}", { params }));
         if (router.state.location.pathname === `/vms/${vmInAddress(vm)}`)

@@ -1122,7 +1122,7 @@ paths:
       summary: Prepare an orderly shutdown or reboot of a host
       description: |
         Its VMs are treated by the cluster's `shutdownPolicy`: failover stops them and starts them elsewhere, freeze stops them until the host is back, migrate moves them away live and back
-        afterwards; conditional is freeze for a reboot and failover for a shutdown. The host takes no VMs until it has booted anew, or maintenance is set to off. It may be switched off when `work.empty` is
+        afterwards; conditional migrates those that can, and is freeze for the others in a reboot and failover in a shutdown. The host takes no VMs until it has booted anew, or maintenance is set to off. It may be switched off when `work.empty` is
         true; nothing here switches it off. A host that a Ceph pool cannot spare is refused.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -2021,7 +2021,7 @@ paths:
       x-role: operator
       x-scope: folder
       summary: Remove a stopped VM from the inventory; its volumes stay
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {name: disks, in: query, required: false, schema: {type: boolean}, description: 'Also delete the volumes that it writes to. A caller with a role on its folder alone must say so.'}, {name: keepFirmware, in: query, required: false, schema: {type: boolean}, description: 'Its firmware volume stays, with the keys of its TPM'}]
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {name: disks, in: query, required: false, schema: {type: boolean}, description: 'Also delete the volumes that it writes to. A caller with a role on its folder alone must say so.'}, {name: keepFirmware, in: query, required: false, schema: {type: boolean}, description: 'Its firmware volume stays, with the keys of its TPM. Default: true if it has a TPM and a disk that it writes to stays'}]
       responses:
         '204': {description: Removed}
         default: {$ref: '#/components/responses/Problem'}
@@ -2157,7 +2157,7 @@ paths:
       operationId: stopVm
       x-role: operator
       x-scope: group
-      summary: Ask for the VM to stop (ACPI, then killed after the grace time; at once with force)
+      summary: Ask the guest to shut down; its power is cut at once with force, or after the grace time with kill
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {name: forRestart, in: query, required: false, schema: {type: boolean}, description: 'The caller will start it again. The stop is refused if that start would be.'}]
       requestBody:
         required: false
@@ -2167,10 +2167,11 @@ paths:
               type: object
               properties:
                 force: {type: boolean, default: false}
-                kill: {type: boolean, description: 'Default true. False: the guest is never killed; after the grace an alarm is raised'}
+                kill: {type: boolean, description: 'Default: `mayPowerOff` of the VM. True: its power is cut after the grace. False: an alarm is raised then'}
                 graceMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'Default: `shutdownGraceMillis` of the VM'}
             examples:
               force: {value: {force: true}}
+              kill: {value: {kill: true}}
               neverKill: {value: {kill: false}}
       responses:
         '202': {description: Accepted and recorded, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
@@ -6712,7 +6713,7 @@ components:
         hungAfterMillis: {type: integer, minimum: 10000, maximum: 3600000, description: 'A guest that has answered, and then leaves its channel unanswered for this long, counts as hung'}
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
         shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
-        mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
+        mayPowerOff: {type: boolean, description: 'Its power may be cut after the grace of a shutdown, and work on its host may shut it down when live moves fail; else an alarm is raised (default false)'}
         patienceMillis: {type: integer, minimum: 0, maximum: 300000, description: '0 (default): the patience of its cluster. Else from 3000 up to that. If the cluster gets a shorter one later, that counts'}
         shutdown:
           type: object
@@ -7232,7 +7233,7 @@ components:
         hungAfterMillis: {type: integer, minimum: 10000, maximum: 3600000, description: 'A guest that has answered, and then leaves its channel unanswered for this long, counts as hung'}
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
         shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
-        mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
+        mayPowerOff: {type: boolean, description: 'Its power may be cut after the grace of a shutdown, and work on its host may shut it down when live moves fail; else an alarm is raised (default false)'}
         patienceMillis: {type: integer, minimum: 0, maximum: 300000, description: '0 (default): the patience of its cluster. Else from 3000 up to that. If the cluster gets a shorter one later, that counts'}
     VmChange:
       type: object
@@ -7267,7 +7268,7 @@ components:
         hungAfterMillis: {type: integer, minimum: 10000, maximum: 3600000, description: 'A guest that has answered, and then leaves its channel unanswered for this long, counts as hung'}
         hungAction: {type: string, enum: [alarm, reset], description: '`reset`: it is stopped and started as a new run, at most three times an hour'}
         shutdownGraceMillis: {type: integer, minimum: 1000, maximum: 3600000, description: 'How long its guest may take to shut down (default 60000)'}
-        mayPowerOff: {type: boolean, description: 'Work on its host may shut it down when live moves fail, and cut its power after the grace; else the work waits (default false)'}
+        mayPowerOff: {type: boolean, description: 'Its power may be cut after the grace of a shutdown, and work on its host may shut it down when live moves fail; else an alarm is raised (default false)'}
         patienceMillis: {type: integer, minimum: 0, maximum: 300000, description: '0 (default): the patience of its cluster. Else from 3000 up to that. If the cluster gets a shorter one later, that counts'}
     RequestedState:
       type: string

@@ -23,7 +23,7 @@ final class UsageAdvice {
             Map.entry("info", List.of("show")),
             Map.entry("poweron", List.of("start")),
             Map.entry("poweroff", List.of("stop --force")),
-            Map.entry("shutdown", List.of("stop --no-kill")),
+            Map.entry("shutdown", List.of("stop")),
             Map.entry("user", List.of("account")));
 
     /** They lose data, so a likeness of letters is not enough: "rename" is no "remove", and "reboot" no "reset". */

@@ -199,6 +199,16 @@ class ChangeTest {
     }
 
     @Test
+    void asksForAKillOnlyWithThatOption() {
+        server.text("POST /vms/web1/actions/stop", 202, "{}");
+
+        assertThat(Run.of(server, "vm stop web1 --kill --no-kill").exitCode()).isEqualTo(2);
+        Run.of(server, "vm stop web1 --kill");
+
+        assertThat(server.onlyRequest().body()).isEqualTo("{\"force\":false,\"kill\":true}");
+    }
+
+    @Test
     void stopsWithoutAKillAndRefusesToForceThat() {
         server.text("POST /vms/web1/actions/stop", 202, "{}");
 

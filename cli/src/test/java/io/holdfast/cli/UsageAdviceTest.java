@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UsageAdviceTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            vm shutdown web | Did you mean: holdfast vm stop --no-kill?
+            vm shutdown web | Did you mean: holdfast vm stop?
             token create robot | Did you mean: holdfast token add?
             user list | Did you mean: holdfast account?
             datastore rename store gold | See: holdfast datastore --help

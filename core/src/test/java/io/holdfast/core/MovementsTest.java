@@ -366,6 +366,7 @@ class MovementsTest {
     @Test
     void rebootFreezesAndTheSameHostBringsThemBack() {
         world.withVms(3);
+        shutdownPolicy(ShutdownPolicy.FREEZE);
         int host = hostOf(1);
         assertThat(world.request(new Request.ShutDownHost(World.host(host), true)))
                 .isNull();
@@ -386,6 +387,7 @@ class MovementsTest {
     @Test
     void stopForAnOrderlyRebootThatWasLostIsSentAgainByTheNextLeader() {
         world.withVms(1);
+        shutdownPolicy(ShutdownPolicy.FREEZE);
         int host = hostOf(1);
         world.lost = command -> command instanceof Command.StopVm;
         assertThat(world.request(new Request.ShutDownHost(World.host(host), true)))
@@ -398,6 +400,7 @@ class MovementsTest {
     @Test
     void hostThatIsEnabledInsteadOfComingBackLetsItsFrozenVmsGo() {
         world.withVms(1);
+        shutdownPolicy(ShutdownPolicy.FREEZE);
         int host = hostOf(1);
         assertThat(world.request(new Request.ShutDownHost(World.host(host), true)))
                 .isNull();
@@ -411,6 +414,7 @@ class MovementsTest {
     @Test
     void shutdownRestartsElsewhere() {
         world.withVms(3);
+        shutdownPolicy(ShutdownPolicy.FAILOVER);
         int host = hostOf(1);
         assertThat(world.request(new Request.ShutDownHost(World.host(host), false)))
                 .isNull();

@@ -14,6 +14,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.holdfast.core.settings.ShutdownPolicy;
+import java.time.Instant;
+import java.time.DayOfWeek;
+import io.holdfast.core.inventory.PowerSchedule;
 
 /** Guests that do not react to the power button. */
 class ShutdownTest {
@@ -68,6 +72,34 @@ class ShutdownTest {
         assertThat(world.trace).containsOnlyOnce("message=VM_KILLED_AFTER_GRACE");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"desired state", "cold migration", "schedule"})
+    void powerIsCutOnlyWhereThatIsAllowed(String way) {
+        shutDownBy(way);
+        world.run(700_000);
+        assertThat(world.runningOn(VM)).isEqualTo(home);
+        assertThat(world.state.alarms()).containsKey(IGNORED);
+
+        ShutdownTest allowed = new ShutdownTest();
+        allowed.ask(new Request.ChangeVm(allowed.vm().withHa(allowed.vm().ha().withShutdown(60_000, true))));
+        allowed.shutDownBy(way);
+        allowed.world.run(700_000);
+        assertThat(allowed.world.trace).contains("message=VM_KILLED_AFTER_GRACE");
+    }
+
+    private void shutDownBy(String way) {
+        switch (way) {
+            case "desired state" -> ask(new Request.SetRequestedState(VM, RequestedState.STOPPED));
+            case "cold migration" -> ask(new Request.MoveVm(VM, elsewhere(), false));
+            default -> {
+                String soon = Instant.ofEpochMilli(world.now().wallMillis() + 60_000).toString().substring(11, 16);
+                ask(new Request.ChangeVm(vm().withSchedule(new PowerSchedule("", soon, List.of(DayOfWeek.values()), "UTC", 0))));
+                world.run(60_000);
+                ask(new Request.FollowSchedule(VM, true));
+            }
+        }
+    }
+
     @Test
     void guestThatObeysGivesNoWarning() {
         world.deaf = false;
@@ -116,6 +148,7 @@ class ShutdownTest {
 
     @Test
     void rebootOfItsHostWaitsForTheGuestAndStartsItAgain() {
+        ask(new Request.ChangeSettings(world.state.cluster().settings().withShutdownPolicy(ShutdownPolicy.FREEZE)));
         ask(new Request.ShutDownHost(home, true));
         world.run(70_000);
         world.restartManager();

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
 
 /** UEFI variables and TPM state go where their VM goes. */
 class FirmwareRoutesTest {
@@ -91,7 +92,7 @@ class FirmwareRoutesTest {
         post(201, "/volumes", "{'datastore': 'fast', 'name': 'golden', 'image': true, 'copyOf': 'a-disk0'}");
         create(201, "fresh", "'copyOf': 'a', 'tpmState': 'new'");
         create(201, "twin", "'copyOf': 'a', 'datastore': 'fast'");
-        assertThat(manager.send("DELETE", "/vms/a", null).status()).isEqualTo(204);
+        assertThat(manager.send("DELETE", "/vms/a?keepFirmware=false", null).status()).isEqualTo(204);
         assertThat(agents.files.contains(file)
                         || !manager.get("/volumes/twin-firmware")
                                 .body()
@@ -116,6 +117,23 @@ class FirmwareRoutesTest {
         awaitVolumes();
         assertThat(manager.send("DELETE", "/volumes/golden", null).status()).isEqualTo(204);
         assertThat(agents.files).noneMatch(name -> name.startsWith("golden"));
+    }
+
+    @Test
+    void tpmStaysWhileADiskStays() {
+        String uefi = "'cpuCores': 1, 'memoryBytes': 67108864, " + DISK + ", 'hardware': {'firmware': 'uefi', 'tpm': ";
+        create(201, "kept", uefi + "true}");
+        create(201, "whole", uefi + "true}");
+        create(201, "declined", uefi + "true}");
+        create(201, "plain", uefi + "false}");
+        awaitVolumes();
+
+        for (String request : List.of("kept", "whole?disks=true", "declined?keepFirmware=false", "plain")) {
+            assertThat(manager.send("DELETE", "/vms/" + request, null).status()).isEqualTo(204);
+        }
+
+        assertThat(manager.get("/volumes").body().path("items").valueStream().map(each -> each.path("name").asText()))
+                .containsExactlyInAnyOrder("kept-disk0", "kept-firmware", "declined-disk0", "plain-disk0");
     }
 
     @Test

@@ -94,8 +94,7 @@ class SettingsTest {
                 assertThat(manager.post("/vms/vm1/actions/stop", "{\"force\": true, \"kill\": false}")
                                 .code())
                         .isEqualTo("reject-force-without-kill");
-                JsonNode vm = manager.post("/vms/vm1/actions/stop", "{\"kill\": false}")
-                        .body();
+                JsonNode vm = manager.post("/vms/vm1/actions/stop", "").body();
                 assertThat(vm.at("/shutdown/graceMillis").asInt()).isEqualTo(1000);
             }
             try (TestManager manager = TestManager.start(directory, agents, panel)) {
@@ -103,6 +102,7 @@ class SettingsTest {
                 await().until(() -> manager.get("/alarms").body().toString().contains("alarm-shutdown-ignored"));
                 assertThat(manager.get("/vms/vm1").body().path("state").asText())
                         .isEqualTo("running");
+                changed(manager, "/vms/vm1", "{\"mayPowerOff\": true}");
                 manager.post("/vms/vm1/actions/stop", "");
                 await().until(() ->
                         manager.get("/vms/vm1").body().path("state").asText().equals("stopped"));

@@ -135,7 +135,7 @@ final class VmTrials {
         trials.type("vm set web --remove-tag tier1 --remove-tag tier2", "web");
         trials.type("vm set web --patience-millis 15001", "15000").exits(4);
         trials.type("vm stop web --no-kill", "web");
-        trials.type("vm stop web", "web");
+        trials.type("vm stop web --kill", "web");
         trials.awaitVm("web", "stopped");
         trials.type("snapshot revert web before --settings --yes", "before");
         trials.then(typist -> typist.agents.findings.diskWorkFailure = "nothing was changed: no such snapshot");

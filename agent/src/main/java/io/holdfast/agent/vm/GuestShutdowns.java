@@ -6,15 +6,12 @@ import io.holdfast.protocol.agent.StopVm;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Asks guests to shut down. Of several orders for one run only the latest counts, so a grace can be taken back. */
 final class GuestShutdowns {
     /** The manager knows a kill by these words (agent.proto, StopVm). */
     static final String KILLED = "killed after its grace";
 
-    private static final Logger LOG = LoggerFactory.getLogger(GuestShutdowns.class);
     private static final String ASKED = "shut down on command";
 
     private record Key(String vmId, long run) {}
@@ -23,11 +20,13 @@ final class GuestShutdowns {
     private record Grace(LocalRun before, long number) {}
 
     private final VmCommands.Parts parts;
+    private final ShutdownRequests requests;
     private final Map<Key, Grace> graces = new HashMap<>();
     private long orders;
 
     GuestShutdowns(VmCommands.Parts parts) {
         this.parts = parts;
+        requests = new ShutdownRequests(parts.hypervisor(), ShutdownRequests.AGAIN_MILLIS);
     }
 
     /** How an order with a grace has ended. */
@@ -46,15 +45,7 @@ final class GuestShutdowns {
         }
         parts.changed().run();
         parts.localRuns().turns().tracker().shutsDown(mine.get().before());
-        try {
-            parts.hypervisor().shutdown(mine.get().before().uuid());
-        } catch (Hypervisor.Failure e) {
-            LOG.warn("VM {} can't be asked to shut down, it's killed after its grace: {}", key.vmId(), e.getMessage());
-        }
-        long deadline = System.nanoTime() + stop.getGraceMillis() * 1_000_000L;
-        while (find(key).isPresent() && counts(key, mine.get()) && System.nanoTime() - deadline < 0) {
-            Thread.sleep(10);
-        }
+        requests.repeat(mine.get().before().uuid(), stop.getGraceMillis(), () -> find(key).isPresent() && counts(key, mine.get()), () -> parts.leases().frozen(key.vmId(), key.run()));
         return finish(key, mine.get());
     }
 
@@ -100,7 +91,7 @@ final class GuestShutdowns {
                 && here.get().phase() != Phase.STARTING
                 && !parts.leases().frozen(vmId, run)) {
             parts.localRuns().turns().tracker().shutsDown(here.get());
-            parts.hypervisor().shutdown(here.get().uuid());
+            requests.send(here.get().uuid());
         }
         return here.isPresent();
     }

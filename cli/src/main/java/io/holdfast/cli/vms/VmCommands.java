@@ -276,11 +276,12 @@ public final class VmCommands implements Runnable {
         return reboot.run(root);
     }
 
-    @Command(name = "stop", description = "Asks the guests to shut down, and kills them after the grace time")
+    @Command(name = "stop", description = "Asks the guests to shut down; an alarm names those that do not")
     int stop(
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
             @Option(names = "--force", description = "Kill them at once") boolean force,
-            @Option(names = "--no-kill", description = "Never kill them; after the grace time an alarm is raised")
+            @Option(names = "--kill", description = "Kill those that outlive their grace time") boolean kill,
+            @Option(names = "--no-kill", description = "Never kill them, even those set to --may-power-off")
                     boolean noKill,
             @Option(names = "--grace-millis", paramLabel = "N", description = "Default: each VM's own grace time")
                     @Nullable
@@ -288,8 +289,11 @@ public final class VmCommands implements Runnable {
         if (force && (noKill || graceMillis != null)) {
             throw root.wrong("--force kills at once: leave it out for --no-kill or --grace-millis");
         }
+        if (kill && noKill) {
+            throw root.wrong("--kill and --no-kill contradict each other: leave one out");
+        }
         Api.StopVmRequest body =
-                new Api.StopVmRequest().force(force).kill(noKill ? false : null).graceMillis(graceMillis);
+                new Api.StopVmRequest().force(force).kill(kill || noKill ? kill : null).graceMillis(graceMillis);
         Session session = root.session();
         return EachVm.of(root, session, names, name -> {
             String answer = session.api().post(ApiClient.path("vms", name) + "/actions/stop", body.json());

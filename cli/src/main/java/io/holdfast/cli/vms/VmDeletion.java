@@ -7,6 +7,7 @@ import io.holdfast.cli.command.Session;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
+import org.jspecify.annotations.Nullable;
 
 /** {@code holdfast vm delete}. */
 final class VmDeletion {
@@ -15,12 +16,16 @@ final class VmDeletion {
             description = "Delete its volumes too, for good. Images, and what is shared or only read, stay")
     boolean disks;
 
-    @Option(names = "--keep-firmware", description = "Keep the volume with its UEFI variables and the keys of its TPM")
-    boolean keepFirmware;
+    @Option(
+            names = "--keep-firmware",
+            negatable = true,
+            description = "Keep its UEFI variables and the keys of its TPM. Default: if it has a TPM and a disk stays")
+    @Nullable
+    Boolean keepFirmware;
 
     void delete(Session session, String name) {
         if (!disks) {
-            session.api().delete(ApiClient.path("vms", name) + (keepFirmware ? "?keepFirmware=true" : ""));
+            session.api().delete(ApiClient.path("vms", name) + (keepFirmware == null ? "" : "?keepFirmware=" + keepFirmware));
             session.removed("vm.deleted", name);
             return;
         }
@@ -29,7 +34,7 @@ final class VmDeletion {
                 volumes(session).stream().filter(volume -> isOwn(vm, volume)).toList();
         session.api()
                 .delete(ApiClient.query(ApiClient.path("vms", vm.id()), Map.of("disks", "true"))
-                        + (keepFirmware ? "&keepFirmware=true" : ""));
+                        + (keepFirmware == null ? "" : "&keepFirmware=" + keepFirmware));
         session.removed("vm.removed", name);
         // To ask for the deletion of one that has gone would leave a refusal in the audit.
         List<String> left = own.isEmpty()

@@ -84,7 +84,7 @@ final class VmSettings {
             names = "--may-power-off",
             paramLabel = "true|false",
             arity = "1",
-            description = "Work on its host may stop it when live migrations fail, and cut its power after the grace")
+            description = "Cut its power if a shutdown outlasts the grace; let work on its host stop it if migrations fail")
     @Nullable
     Boolean mayPowerOff;
 

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     as hung, 10000..3600000
  * @param hungAction what happens then
  * @param shutdownGraceMillis how long its guest may take to shut down, 1000..3600000
- * @param mayPowerOff for work on its host, Holdfast may shut it down when live moves fail, and may cut its power after
- *     the grace; else the work waits
+ * @param mayPowerOff Holdfast may cut its power after the grace of a shutdown, and may shut it down for work on its
+ *     host when live moves fail; else an alarm is raised
  * @param patienceMillis a shorter patience than the cluster's; 0: the cluster's
  */
 public record HaSettings(

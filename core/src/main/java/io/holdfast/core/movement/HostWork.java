@@ -11,7 +11,7 @@ import java.util.List;
  * host takes VMs again and those that belong to it are back.
  *
  * @param policy what becomes of its VMs: MIGRATE in maintenance; never CONDITIONAL, which is resolved when the work
- *     begins
+ *     begins, and becomes MIGRATE if any guest can migrate
  * @param away VMs that left it for this work, and go back afterwards
  * @param frozen VMs that were stopped with it, and start again there when it is back; not recovered elsewhere meanwhile
  * @param back the work is over, or the host has booted since: what belongs to it comes back

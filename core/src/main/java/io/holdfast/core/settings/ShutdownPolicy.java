@@ -4,7 +4,7 @@ import io.holdfast.core.text.Phrase;
 
 /** What happens to the VMs of a host that is shut down or rebooted in an orderly way. */
 public enum ShutdownPolicy {
-    /** Shut down: as FAILOVER; reboot: as FREEZE. */
+    /** As MIGRATE for those that can. The others as FAILOVER in a shutdown, and as FREEZE in a reboot. */
     CONDITIONAL(Phrase.SHUTDOWN_CONDITIONAL),
     /** Restart them elsewhere. */
     FAILOVER(Phrase.SHUTDOWN_FAILOVER),

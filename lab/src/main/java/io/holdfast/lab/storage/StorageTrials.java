@@ -246,7 +246,7 @@ final class StorageTrials {
         session.cluster()
                 .move(ON_CEPH, lab.hosts().get(host(ON_CEPH).number() % 3).name());
         awaitWrites(ON_CEPH);
-        api.post("/vms/" + ON_CEPH + "/actions/stop", Map.of());
+        api.post("/vms/" + ON_CEPH + "/actions/stop", Map.of("kill", true));
         session.cluster().awaitState(ON_CEPH, "stopped");
         api.post("/vms/" + ON_CEPH + "/actions/start", Map.of());
         session.cluster().awaitState(ON_CEPH, "running");

@@ -45,15 +45,12 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Collection;
 
 /** Virtual machines. */
 public final class VmRoutes {
-    /**
-     * A guest that doesn't answer the power button is killed after this; vSphere and oVirt wait 2 to 5 minutes, but by
-     * an operator's hand.
-     */
     private final Clusters clusters;
-
     private final Directory directory;
     private final Writes writes;
     private final VmView view;
@@ -269,7 +266,8 @@ public final class VmRoutes {
                 && !ownVolumes(found.loop().state(), vm.id()).isEmpty()) {
             throw ProblemException.about("disks", InventoryProblem.FOLDER_LEAVES_DISKS, vm.name());
         }
-        boolean keepsFirmware = Boolean.TRUE.equals(Page.flag(context, "keepFirmware"));
+        boolean keepsFirmware = Objects.requireNonNullElseGet(
+                Page.flag(context, "keepFirmware"), () -> leavesDiskOfTpm(found.loop().state(), vm, withDisks));
         if (keepsFirmware) {
             works.firmware().keep(context, found.loop(), vm);
         }
@@ -296,6 +294,17 @@ public final class VmRoutes {
             works.firmware().remove(context, found.loop(), vm);
         }
         given.forEach(volume -> works.discard(context, found.loop(), volume));
+    }
+
+    /** A disk that stays may open only with the keys in the TPM. */
+    private static boolean leavesDiskOfTpm(State state, Vm vm, boolean withDisks) {
+        // A role on a folder may leave no volume behind, so only a LUN or a plain file counts for it.
+        Collection<Volume> notKept = !Rights.present().allows(state)
+                ? state.volumes().values()
+                : withDisks ? ownVolumes(state, vm.id()) : List.of();
+        return vm.hardware().tpm()
+                && vm.guestDisks().stream()
+                        .anyMatch(disk -> !disk.readOnly() && notKept.stream().noneMatch(volume -> volume.is(disk)));
     }
 
     /** Those that it writes to, and its seed, unless another VM has them too. Its firmware is not among them. */
@@ -359,7 +368,7 @@ public final class VmRoutes {
         VmId id = found.thing().id();
         Fields fields = Fields.of(context.body());
         boolean force = fields.flag("force", false);
-        boolean kill = fields.flag("kill", true);
+        boolean kill = fields.flag("kill", force || found.thing().ha().mayPowerOff());
         int grace = fields.integer("graceMillis", found.thing().ha().shutdownGraceMillis());
         fields.end();
         Restarts.requireStart(context, admission, found.loop().state(), found.thing());

@@ -243,7 +243,7 @@ record VmResource(Connection manager) implements Resource {
                         .filter(disk -> !disk.readOnly())
                         .map(disk -> VmDisks.volume(volumes, disk.datastore(), disk.volume()))
                         .anyMatch(volume -> volume == null || !own.contains(volume));
-        Map<String, String> query = Map.of("disks", atOnce ? "true" : "", "keepFirmware", keepsTpm ? "true" : "");
+        Map<String, String> query = Map.of("disks", atOnce ? "true" : "", "keepFirmware", String.valueOf(keepsTpm));
         remove(vm, ApiClient.query(path(change.prior()), query), change);
         if (keepsTpm) {
             tellOfTpm(vm, volumes, change);

@@ -41,7 +41,7 @@ public final class ClusterShutdown {
         due.stream()
                 .filter(host -> turn.health(host.id()).reporting())
                 .forEach(host ->
-                        HostMaintenance.goDown(turn, host, HostWork.Kind.SHUTDOWN, ShutdownPolicy.FREEZE, List.of()));
+                        HostMaintenance.goDown(turn, host, HostWork.Kind.SHUTDOWN, ShutdownPolicy.FREEZE, List.of(), List.of()));
         return null;
     }
 

@@ -32,6 +32,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.decision.placement.HostCapacity;
+import java.util.stream.Stream;
+import io.holdfast.core.decision.recovery.LiveMigrations;
 
 /**
  * Maintenance, and orderly shutdown and reboot of hosts: what becomes of their VMs, and how those come back. Moving
@@ -111,15 +113,36 @@ public final class HostMaintenance {
             return Rejected.frozen(host.name());
         }
         ShutdownPolicy policy = turn.settings().shutdownPolicy();
+        List<VmId> migrating = List.of();
         if (policy == ShutdownPolicy.CONDITIONAL) {
+            migrating = ableToMigrate(turn, host);
             policy = request.reboot() ? ShutdownPolicy.FREEZE : ShutdownPolicy.FAILOVER;
         }
         HostWork.Kind kind = request.reboot() ? HostWork.Kind.REBOOT : HostWork.Kind.SHUTDOWN;
-        if (policy != ShutdownPolicy.MIGRATE && staysDown(turn, host, kind, policy) instanceof Rejected refused) {
+        if (policy != ShutdownPolicy.MIGRATE && staysDown(turn, host, kind, policy, migrating) instanceof Rejected refused) {
             return refused;
         }
-        goDown(turn, host, kind, policy, policy == ShutdownPolicy.FREEZE ? withoutStorage(turn, host) : List.of());
+        List<VmId> leaving = policy == ShutdownPolicy.FREEZE ? withoutStorage(turn, host) : List.of();
+        goDown(turn, host, kind, policy, leaving, migrating);
         return null;
+    }
+
+    /** The guests that can migrate live, and for which other hosts have room. */
+    private static List<VmId> ableToMigrate(StepDraft turn, Host host) {
+        LiveTargets targets = new LiveTargets(turn);
+        List<Vm> able = running(turn, host).stream()
+                .filter(id -> !isBeingEnded(turn, id) && !StorageLoss.holdsUp(turn, id, host.id()))
+                .filter(id -> !LiveMigrations.standsStill(turn, turn.placement(id)))
+                .map(turn::vm)
+                .filter(vm -> vm.ha().liveMigration() && targets.whyTied(vm) == null)
+                .toList();
+        return PlannedEnds.withRoomElsewhere(turn, able, host.id());
+    }
+
+    private static boolean isBeingEnded(StepDraft turn, VmId id) {
+        return (turn.recoveries.get(id) instanceof Recovery recovery && recovery.leaving())
+                || turn.frozenWith(id) != null
+                || DiskWork.underWay(turn, id);
     }
 
     /**
@@ -139,14 +162,13 @@ public final class HostMaintenance {
     }
 
     /** Guests that are being ended already do not count. Those of a cluster's only host can only wait for it. */
-    private static @Nullable Rejected staysDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy) {
+    private static @Nullable Rejected staysDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy, List<VmId> migrating) {
         List<Vm> guests = running(turn, host).stream()
-                .filter(id -> !(turn.recoveries.get(id) instanceof Recovery recovery && recovery.leaving()))
-                .filter(id -> turn.frozenWith(id) == null && !DiskWork.underWay(turn, id))
+                .filter(id -> !isBeingEnded(turn, id))
                 .map(turn::vm)
                 .toList();
         if (policy == ShutdownPolicy.FREEZE || turn.hosts().size() == 1) {
-            return PlannedEnds.stay(turn, guests, host.id());
+            return PlannedEnds.stay(turn, guests.stream().filter(vm -> !migrating.contains(vm.id())).toList(), host.id());
         }
         // With the host going down, the plan gives the reason that the start would give. A refusal takes this back.
         List<VmId> away = turn.hostWork().get(host.id()) instanceof HostWork before ? before.away() : List.of();
@@ -165,25 +187,31 @@ public final class HostMaintenance {
         return running;
     }
 
-    /** @param leaving guests that start elsewhere whatever the policy is */
-    static void goDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy, List<VmId> leaving) {
+    /**
+     * @param leaving guests that start elsewhere whatever the policy is
+     * @param migrating guests that migrate live whatever the policy is
+     */
+    static void goDown(
+            StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy, List<VmId> leaving, List<VmId> migrating) {
         List<VmId> running = running(turn, host);
         running.removeAll(leaving);
+        String count = String.valueOf(running.size());
+        running.removeAll(migrating);
         HostWork before = turn.hostWork().get(host.id());
+        // Those that an earlier announcement has stopped already go on waiting.
+        List<VmId> frozen = Stream.concat(before == null ? Stream.empty() : before.frozen().stream(), running.stream())
+                .distinct()
+                .toList();
         turn.put(new HostWork(
                 host.id(),
                 kind,
-                policy,
+                migrating.isEmpty() ? policy : ShutdownPolicy.MIGRATE,
                 before == null ? List.of() : before.away(),
-                policy == ShutdownPolicy.FREEZE ? running : List.of(),
+                policy == ShutdownPolicy.FREEZE ? frozen : List.of(),
                 false,
                 turn.wall()));
-        turn.tell(
-                Message.HOST_SHUTDOWN,
-                About.of(host.id()),
-                host.name(),
-                policy.message().asArgument(),
-                String.valueOf(running.size()));
+        ShutdownPolicy told = migrating.isEmpty() ? policy : running.isEmpty() ? ShutdownPolicy.MIGRATE : ShutdownPolicy.CONDITIONAL;
+        turn.tell(Message.HOST_SHUTDOWN, About.of(host.id()), host.name(), told.message().asArgument(), count);
         leaving.forEach(id -> Recoveries.cold(turn, id, null, false));
         for (VmId id : running) {
             if (policy == ShutdownPolicy.FREEZE) {

@@ -16,6 +16,7 @@ import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import io.holdfast.core.inventory.VmId;
 
 /**
  * Whoever plans to end a guest that is to run again first asks what its start will ask. {@link Gate} does that after a
@@ -67,6 +68,27 @@ public final class PlannedEnds {
         }
         room.storePromises(turn);
         return null;
+    }
+
+    /**
+     * Those of these guests that other hosts can take now. While a new leader has yet to hear from the hosts, all count
+     * as such, so that no guest is stopped for want of a report.
+     */
+    public static List<VmId> withRoomElsewhere(StepDraft turn, List<Vm> vms, HostId host) {
+        if (vms.isEmpty()) {
+            return List.of();
+        }
+        Plan plan = RestartPlanning.elsewhere(turn, vms, host, List.of()).plan();
+        return vms.stream()
+                .filter(vm -> plan.placed().containsKey(vm.id()) || (held(turn, vm) == null && awaitsReports(turn, vm, host)))
+                .map(Vm::id)
+                .toList();
+    }
+
+    private static boolean awaitsReports(StepDraft turn, Vm vm, HostId except) {
+        return turn.health.values().stream()
+                .filter(other -> !other.host().equals(except) && other.suspicion() == null && turn.facts().containsKey(other.host()))
+                .anyMatch(other -> other.report() == null || HostCapacity.stillReadsLeases(turn, other.host(), vm));
     }
 
     /** These guests are to wait for their host. Its health does not count, because the boot may be its cure. */

@@ -78,7 +78,7 @@ final class PowerSchedules {
                 : VmRequests.stop(
                         turn,
                         new Request.StopVm(
-                                vm.id(), false, Math.max(GRACE_MILLIS, vm.ha().shutdownGraceMillis())));
+                                vm.id(), false, Math.max(GRACE_MILLIS, vm.ha().shutdownGraceMillis()), vm.ha().mayPowerOff()));
         return rejected == null;
     }
 }

@@ -277,7 +277,7 @@ final class VmRequests {
             case STARTED -> wantRunning(turn, vm, asked);
             case STOPPED, DISABLED -> {
                 if (changed) {
-                    halt(turn, vm, vm.ha().shutdownGraceMillis(), true);
+                    halt(turn, vm, vm.ha().shutdownGraceMillis(), vm.ha().mayPowerOff());
                 }
             }
             case IGNORED -> RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_IGNORED.asArgument());
