@@ -251,7 +251,7 @@ export async function tuning({ person, manager }) {
 }
 
 export async function coldMove({ person, manager }) {
-  await manager.addVm("crate", { shutdownGraceMillis: 1000 });
+  await manager.addVm("crate", { shutdownGraceMillis: 1000, mayPowerOff: true });
   const { host, run } = await manager.start("crate");
   await person.open("/vms/crate");
   await person.action("move");

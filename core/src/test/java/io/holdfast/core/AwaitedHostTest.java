@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** VMs that were stopped with their host wait ten minutes for it, and no longer. */
+/** No VM waits for ever for one host while another could run it. */
 class AwaitedHostTest {
     private static final HostId HOST = World.host(1);
 
@@ -90,6 +90,20 @@ class AwaitedHostTest {
         pass(50);
 
         assertThat(world.runningOn(guest)).isNotNull();
+    }
+
+    @Test
+    void vmsDoNotQueueForEverBehindStartsThatHang() {
+        World full = World.withDefaults(3, 30);
+        List<VmId> victims = full.on(1);
+        full.lost = command -> command instanceof Command.StartVm && command.host().equals(World.host(2));
+        full.at(1).powerOff();
+
+        full.run(120_000);
+
+        assertThat(victims).hasSize(10);
+        assertThat(victims.stream().filter(id -> full.runningOn(id) == null))
+                .hasSize(full.state.cluster().settings().startsPerHost());
     }
 
     private void reboot() {

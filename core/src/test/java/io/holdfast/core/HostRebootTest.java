@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.holdfast.core.inventory.HaSettings;
 
 /** With default settings, the shutdown or reboot of a host stops only the guests that cannot migrate. */
 class HostRebootTest {
@@ -60,6 +61,21 @@ class HostRebootTest {
         world.until(120_000, () -> world.on(1).containsAll(guests));
     }
 
+    @Test
+    void workEndsThoughAGuestWithoutFailbackStaysAway() {
+        VmId staying = guests.getFirst();
+        HaSettings noFailback = new HaSettings(1, 1, false, null, HaSettings.NextWhen.STARTED, 0, true);
+        ask(new Request.ChangeVm(world.state.vms().get(staying).withHa(noFailback)));
+        ask(new Request.ShutDownHost(HOST, true));
+        world.until(30_000, () -> world.on(1).isEmpty());
+        boot();
+
+        world.run(120_000);
+
+        assertThat(world.runningOn(staying)).isNotEqualTo(HOST);
+        assertThat(world.state.hostWork()).isEmpty();
+    }
+
     private void boot() {
         world.at(1).powerOff();
         world.run(30_000);
@@ -69,4 +85,6 @@ class HostRebootTest {
     private void ask(Request request) {
         assertThat(world.request(request)).isNull();
     }
+
+
 }

@@ -105,7 +105,7 @@ class PlannedEndsTest {
     @Test
     void soDoThoseWhoseStorageIsAwayForAllHosts() {
         World sick = World.withDefaults(2, 2);
-        sick.storageDead = true;
+        sick.hosts.values().forEach(each -> each.storageCut = true);
         sick.run(8000);
 
         assertThat(sick.request(new Request.ShutDownHost(World.host(1), true))).isNull();

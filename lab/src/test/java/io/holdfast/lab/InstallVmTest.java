@@ -249,7 +249,7 @@ final class InstallVmTest {
     private static void stopAndDelete(String vm) {
         holdfast("vm", "stop", vm, "--force");
         Waiting.until(() -> !SharedLab.lab().client().vm(vm).host().exists(), 200, 60_000, () -> vm + " does not stop");
-        done("vm", "delete", vm);
+        done("vm", "delete", vm, "--no-keep-firmware");
         done("volume", "delete", vm + "-disk0");
     }
 

@@ -179,6 +179,19 @@ class HostNetworkRoutesTest {
     }
 
     @Test
+    void aChangeDoesNotWaitForEverForAMigrationThatCannotBegin() {
+        manager.post("/hosts/host2/actions/maintenance", "{\"enabled\": true}");
+        String rule = "{'kind': 'vm-host', 'strict': true, 'vms': ['vm1'], 'hosts': [{'host': 'host2'}]}";
+        assertThat(manager.send("PUT", "/clusters/default/rules/licence", rule.replace('\'', '"')).status())
+                .isLessThan(300);
+
+        begin(PROFILE);
+        agents.advance(Duration.ofMinutes(3));
+
+        await().atMost(SOON).until(() -> !host(2).trials.isEmpty());
+    }
+
+    @Test
     void aHostThatWasEmptiedByHandIsChangedThoughTheNextCannotBeEmptied() {
         manager.send("PATCH", "/vms/vm1", "{\"liveMigration\": false}");
         manager.post("/hosts/host2/actions/maintenance", "{\"enabled\": true}");

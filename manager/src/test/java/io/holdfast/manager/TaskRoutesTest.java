@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import java.time.Duration;
 
 /** Tasks as people see and cancel them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -172,6 +173,38 @@ class TaskRoutesTest {
         assertThat(world.ended(task).at("/failure/code").asText()).isEqualTo("alarm-shutdown-ignored");
         assertThat(world.finish("POST", stop, "{'force': true}").path("id").asText())
                 .isNotEqualTo(task);
+    }
+
+    @Test
+    void aColdMigrationFailsWhenTheGuestIgnoresItsShutdown() {
+        String vm = world.runningVm();
+        String host = world.hostOf(vm);
+        world.must("PATCH", "/vms/" + vm, "{'shutdownGraceMillis': 1000}");
+        world.agents.guestsShutDown = false;
+
+        String task = begin(
+                "/vms/" + vm + "/actions/move",
+                "{'live': false, 'host': '" + (host.equals("host1") ? "host2" : "host1") + "'}");
+
+        assertThat(world.ended(task).at("/failure/code").asText()).isEqualTo("alarm-shutdown-ignored");
+        assertThat(world.hostOf(vm)).isEqualTo(host);
+    }
+
+    @Test
+    void tasksEndThoughAHostNeverComesBack() {
+        world.finish("POST", "/clusters/default/actions/shutdown", "{'confirm': 'default'}");
+        world.cluster.host("host2").powerOff();
+        world.agents.advance(Duration.ofSeconds(10));
+        String start = begin("/clusters/default/actions/start", "");
+        String rollout = world.send("PUT", "/clusters/default/switches/vms", "{'uplinks': ['eno3'], 'portGroups': []}")
+                .headers()
+                .firstValue("Holdfast-Task")
+                .orElseThrow();
+
+        world.agents.advance(Duration.ofMinutes(15));
+
+        assertThat(List.of(world.ended(start), world.ended(rollout)))
+                .allSatisfy(task -> assertThat(task.path("failure").toString()).contains("hosts-missing", "host2"));
     }
 
     @Test

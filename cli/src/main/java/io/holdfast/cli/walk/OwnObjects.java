@@ -154,7 +154,7 @@ public final class OwnObjects {
                 requests.finish(requests.begin("POST", path + "/actions/stop", new Api.StopVmRequest().force(true)));
                 update();
             }
-            deleteWhenIdle(path);
+            deleteWhenIdle(path + "?keepFirmware=false");
         }
     }
 

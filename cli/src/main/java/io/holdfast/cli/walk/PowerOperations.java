@@ -46,7 +46,7 @@ final class PowerOperations {
     /** Its volumes stay. */
     static Attempt delete(TestVm vm) {
         String volume = vm.dataVolume().id();
-        return Attempt.of(vm.requests.begin("DELETE", vm.path(), null)).proof(() -> {
+        return Attempt.of(vm.requests.begin("DELETE", vm.path() + "?keepFirmware=false", null)).proof(() -> {
             WalkFailure.require(vm.requests.find(vm.path(), Api.Vm::new).isEmpty(), "stillListed");
             CopyOperations.requireData(vm, volume, vm.content);
         });

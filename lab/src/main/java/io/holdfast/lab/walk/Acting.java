@@ -302,7 +302,7 @@ final class Acting {
     }
 
     private Job delete(Vm vm) {
-        Job job = new Job().ask(() -> api.delete(view.path(vm.key())));
+        Job job = new Job().ask(() -> api.delete(view.path(vm.key()) + "?keepFirmware=false"));
         for (Disk disk : vm.disks()) {
             String volume = view.volume(vm.key(), disk.key());
             job.ask(() -> api.delete(volume));

@@ -117,7 +117,7 @@ final class CheckedSteps implements AutoCloseable {
             if (model.vm(vm).running()) {
                 act(new Step.Stop(vm, true));
             }
-            site.client().delete(view.path(vm));
+            site.client().delete(view.path(vm) + "?keepFirmware=false");
             model = Rules.after(model, new Step.Delete(vm));
         }
         deleteUnusedVolumes();

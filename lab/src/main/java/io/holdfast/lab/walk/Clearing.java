@@ -30,7 +30,7 @@ final class Clearing {
                     if (!vm.path("state").asText().equals("stopped")) {
                         api.post(path + "/actions/stop", Map.of("force", true));
                     }
-                    api.delete(path);
+                    api.delete(path + "?keepFirmware=false");
                 }
             }
             view.volumes().stream()

@@ -9,10 +9,11 @@ import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.function.LongSupplier;
+import io.holdfast.manager.tasks.AwaitedHosts;
 
 /** A cluster's shutdown, until no VM runs, and its start, until all run again. */
-final class ClusterPowerTask implements Follower {
+record ClusterPowerTask(LongSupplier wallMillis) implements Follower {
     static NewTask of(TaskKind kind, State state) {
         return NewTask.of(kind, Task.Subject.of(state.cluster()), "");
     }
@@ -23,8 +24,7 @@ final class ClusterPowerTask implements Follower {
         int all = ClusterPowerRoutes.vmsToStart(state);
         if (task.kind() == TaskKind.CLUSTER_START) {
             if (!awaited.isEmpty()) {
-                return Progress.running(TaskText.HOSTS_AWAITED.of(
-                        awaited.stream().map(Host::name).sorted().collect(Collectors.joining(", "))));
+                return AwaitedHosts.progress(task, wallMillis.getAsLong(), awaited.stream().map(Host::name).toList(), Progress::running);
             }
             return all == 0 ? Progress.DONE : Progress.running(TaskText.VMS_TO_START.of(all));
         }

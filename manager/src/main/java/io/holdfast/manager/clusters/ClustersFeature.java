@@ -20,8 +20,8 @@ public final class ClustersFeature {
                         frame.calls())
                 .routes());
         frame.serve(new ClusterCpuRoutes(frame.directory(), frame.writes()).routes());
-        frame.tasks().follow(TaskKind.CLUSTER_SHUTDOWN, new ClusterPowerTask());
-        frame.tasks().follow(TaskKind.CLUSTER_START, new ClusterPowerTask());
+        frame.tasks().follow(TaskKind.CLUSTER_SHUTDOWN, new ClusterPowerTask(frame::wallMillis));
+        frame.tasks().follow(TaskKind.CLUSTER_START, new ClusterPowerTask(frame::wallMillis));
         frame.serve(new ClusterPowerRoutes(
                         frame.directory(), frame.writes(), frame.ledger(), frame.power(), frame.workers())
                 .routes());

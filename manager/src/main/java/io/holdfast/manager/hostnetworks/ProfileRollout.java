@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import io.holdfast.core.movement.Move;
 
 /**
  * Brings a profile to one emptied host at a time. The first failure stops it. Each step begins with what is stored and
@@ -52,6 +53,7 @@ final class ProfileRollout implements Follower {
     static final String BRIDGE = "vmbr0";
 
     private static final int VOTES = 3;
+    private static final Duration MOVES_BEGIN = Duration.ofMinutes(2);
 
     private final Frame frame;
     private final Profiles profiles;
@@ -61,6 +63,7 @@ final class ProfileRollout implements Follower {
     private final ManagementRoutes.HandOver handOver;
     private final StandingAlarms alarms;
     private final Map<ClusterId, Progress> progress = new ConcurrentHashMap<>();
+    private final Map<ClusterId, Long> movesAwaitedSinceNanos = new ConcurrentHashMap<>();
 
     ProfileRollout(
             Frame frame,
@@ -210,9 +213,25 @@ final class ProfileRollout implements Follower {
         }
     }
 
+    /** A move that finds no room may never begin. Its VM runs meanwhile, so it holds the change up only for a while. */
+    private boolean awaitsMoves(State state) {
+        ClusterId cluster = state.cluster().id();
+        long nanos = frame.workers().nanos();
+        if (state.moves().values().stream().anyMatch(Move::underWay)) {
+            movesAwaitedSinceNanos.remove(cluster);
+            return true;
+        }
+        boolean due = !state.moves().isEmpty() || state.hostWork().values().stream().anyMatch(HostWork::back);
+        if (due && nanos - movesAwaitedSinceNanos.computeIfAbsent(cluster, _ -> nanos) < MOVES_BEGIN.toNanos()) {
+            return true;
+        }
+        movesAwaitedSinceNanos.remove(cluster);
+        return false;
+    }
+
     private void empty(ClusterLoop loop, Stored stored, Host host) {
         State state = loop.state();
-        if (!state.moves().isEmpty() || state.hostWork().values().stream().anyMatch(HostWork::back)) {
+        if (awaitsMoves(state)) {
             show(loop, Progress.waiting(HostNetworkText.VMS_RETURN.of()));
             return;
         }

@@ -26,6 +26,7 @@ import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.VmView;
 import java.util.Objects;
+import io.holdfast.core.Alarm;
 
 /** A live or cold move, until the VM runs on its target. The reference is the target. */
 public final class MoveTask implements Follower {
@@ -71,6 +72,9 @@ public final class MoveTask implements Follower {
             return live(state, move);
         }
         if (state.recoveries().get(vm) instanceof Recovery cold) {
+            if (state.alarms().get(Message.ALARM_SHUTDOWN_IGNORED.name() + "/" + vm) instanceof Alarm ignored) {
+                return Progress.failed(Words.of(ignored));
+            }
             return cold.waiting() instanceof Waiting why
                     ? Progress.waiting(Words.of(why))
                     : Progress.running((cold.stage() == Stage.ISOLATING ? TaskText.STOPPING : TaskText.STARTING).of());

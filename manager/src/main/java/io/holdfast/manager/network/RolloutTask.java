@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import io.holdfast.manager.tasks.AwaitedHosts;
+import java.util.function.LongSupplier;
 
 /** A change of a switch, until every host has it. The references are the revision, and whether it is a removal. */
-record RolloutTask(SwitchSights sights) implements Follower {
+record RolloutTask(SwitchSights sights, LongSupplier wallMillis) implements Follower {
     static NewTask of(State state, String name) {
         DistributedSwitch wanted = Objects.requireNonNull(state.cluster().switchNamed(name));
         return NewTask.of(
@@ -51,8 +53,7 @@ record RolloutTask(SwitchSights sights) implements Follower {
             return Progress.DONE;
         }
         return (!silent.isEmpty() && applied + silent.size() == all
-                        ? Progress.waiting(TaskText.HOSTS_AWAITED.of(
-                                silent.stream().sorted().collect(Collectors.joining(", "))))
+                        ? AwaitedHosts.progress(task, wallMillis.getAsLong(), silent, Progress::waiting)
                         : Progress.running(TaskText.HOSTS_DONE.of(applied, all)))
                 .at(applied, all);
     }

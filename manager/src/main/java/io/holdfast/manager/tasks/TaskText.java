@@ -27,6 +27,7 @@ public enum TaskText implements Catalogue {
     VMS_LEFT,
     VMS_TO_START,
     HOSTS_AWAITED,
+    HOSTS_MISSING,
     HOSTS_DONE,
     COPYING_DATABASE,
     NODE_STARTS,

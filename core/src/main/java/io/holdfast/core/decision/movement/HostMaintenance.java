@@ -131,9 +131,9 @@ public final class HostMaintenance {
     private static List<VmId> ableToMigrate(StepDraft turn, Host host) {
         LiveTargets targets = new LiveTargets(turn);
         List<Vm> able = running(turn, host).stream()
-                .filter(id -> !isBeingEnded(turn, id) && !StorageLoss.holdsUp(turn, id, host.id()))
-                .filter(id -> !LiveMigrations.standsStill(turn, turn.placement(id)))
+                .filter(id -> !isBeingEnded(turn, id) && !LiveMigrations.standsStill(turn, turn.placement(id)))
                 .map(turn::vm)
+                .filter(vm -> vm.writableDatastores().stream().allMatch(turn.health(host.id())::renews))
                 .filter(vm -> vm.ha().liveMigration() && targets.whyTied(vm) == null)
                 .toList();
         return PlannedEnds.withRoomElsewhere(turn, able, host.id());
@@ -245,14 +245,16 @@ public final class HostMaintenance {
                 && (move == null || move.stage() == Move.Stage.WAITING);
     }
 
-    /** The work may have changed the host's CPU or QEMU. Nobody restarts a guest only to bring it back. */
+    /**
+     * Its failback is off, or the work has changed the host's CPU or QEMU. Nobody restarts a guest only to bring it back.
+     */
     private static boolean cannotReturn(StepDraft turn, HostWork work, Vm vm) {
         return work.back()
                 && turn.hosts().containsKey(work.host())
                 && turn.health(work.host()).reporting()
                 && !work.frozen().contains(vm.id())
                 && !turn.recoveries.containsKey(vm.id())
-                && new LiveTargets(turn).whyNever(vm, work.host()) != null;
+                && (!vm.ha().failback() || new LiveTargets(turn).whyNever(vm, work.host()) != null);
     }
 
     /**

@@ -200,7 +200,13 @@ public final class RestartPlanning {
                 degraded.put(vm.id(), hosts);
             }
         }
+        List<HostId> jammedHosts = WaitLimits.jammedHosts(turn);
+        Map<VmId, List<HostId>> jammed = new HashMap<>();
+        if (!jammedHosts.isEmpty()) {
+            vms.forEach(vm -> jammed.put(vm.id(), jammedHosts));
+        }
         return List.of(
+                jammed,
                 left,
                 new Mtus(turn.health, turn.placements()).smaller(vms),
                 HostCapacity.changeHardware(turn, vms),

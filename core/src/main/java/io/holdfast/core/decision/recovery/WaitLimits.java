@@ -5,6 +5,10 @@ import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import io.holdfast.core.inventory.HostId;
 
 /**
  * How long one VM may hold up others (holes L15 and L16). The limits count from the stored beginning of a stage, so
@@ -22,6 +26,18 @@ final class WaitLimits {
     /** The host has neither confirmed nor refused the start for a minute. Lower priorities wait no longer. */
     static boolean startOverdue(StepDraft turn, Recovery recovery) {
         return recovery.stage() == Stage.STARTING && turn.wall() - recovery.sinceWallMillis() > START_MILLIS;
+    }
+
+    /** Hosts on which overdue starts take every turn. A VM that is planned there would wait for as long as they hang. */
+    static List<HostId> jammedHosts(StepDraft turn) {
+        Map<HostId, Integer> overdue = new TreeMap<>();
+        for (Recovery recovery : turn.recoveries.values()) {
+            if (startOverdue(turn, recovery) && recovery.plannedHost() instanceof HostId host) {
+                overdue.merge(host, 1, Integer::sum);
+            }
+        }
+        overdue.values().removeIf(count -> count < turn.settings().startsPerHost());
+        return List.copyOf(overdue.keySet());
     }
 
     /**
