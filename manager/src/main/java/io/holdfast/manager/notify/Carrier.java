@@ -199,7 +199,7 @@ final class Carrier {
             }
             Chat.Post post = known.isPresent()
                     ? known.get().post(address, token, letter, wallMillis.getAsLong())
-                    : new Chat.Post(address, letter.json());
+                    : new Chat.Post(address, letter.forWebhook());
             HttpRequest.Builder request = HttpRequest.newBuilder(post.address())
                     .timeout(LIMIT)
                     .header("Content-Type", "application/json")

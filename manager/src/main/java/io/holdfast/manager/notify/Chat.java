@@ -1,6 +1,7 @@
 package io.holdfast.manager.notify;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
@@ -48,11 +49,12 @@ enum Chat {
 
     /** @param secret with which the robot wants messages signed; empty: it doesn't */
     Post post(URI address, String secret, Letter letter, long wallMillis) throws GeneralSecurityException {
-        String text = fitted(letter.subject() + "\n\n" + letter.text());
+        String whole = letter.subject() + "\n\n" + letter.text();
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         if (this == TEAMS) {
-            return new Post(address, withCard(letter.json().deepCopy(), text));
+            return new Post(address, withCard(letter.forWebhook(), fitted(whole)));
         }
+        String text = fitted(Markup.forRobot(whole));
         if (this == FEISHU) {
             body.put("msg_type", "text").putObject("content").put("text", text);
             if (!secret.isEmpty()) {
@@ -74,19 +76,23 @@ enum Chat {
 
     /** Other workflows of Microsoft's have the same kind of address, and go on reading the usual fields. */
     private static ObjectNode withCard(ObjectNode body, String text) {
-        body.put("type", "message")
+        ArrayNode blocks = body.put("type", "message")
                 .putArray("attachments")
                 .addObject()
                 .put("contentType", "application/vnd.microsoft.card.adaptive")
                 .putObject("content")
                 .put("type", "AdaptiveCard")
                 .put("version", "1.2")
-                .putArray("body")
-                .addObject()
-                .put("type", "TextBlock")
-                .put("wrap", true)
-                // A card joins lines that no empty one parts.
-                .put("text", text.replaceAll("\n+", "\n\n"));
+                .putArray("body");
+        // A TextBlock would be read as Markdown. An indented line belongs to the one before it.
+        for (String line : text.replace("\n  ", " ").split("\n+", 0)) {
+            blocks.addObject()
+                    .put("type", "RichTextBlock")
+                    .putArray("inlines")
+                    .addObject()
+                    .put("type", "TextRun")
+                    .put("text", line);
+        }
         return body;
     }
 

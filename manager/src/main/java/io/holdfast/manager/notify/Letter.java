@@ -58,6 +58,13 @@ record Letter(String id, String subject, String text, ObjectNode json) {
                 node);
     }
 
+    /** The fields for people hold no markup. The alarms keep their exact words, for programs. */
+    ObjectNode forWebhook() {
+        return json.deepCopy()
+                .put("subject", Markup.forWebhook(json.path("subject").asText()))
+                .put("text", Markup.forWebhook(json.path("text").asText()));
+    }
+
     private static Letter with(
             String id, String subject, String text, List<Entry> raised, List<Entry> ended, int standing, String node) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();

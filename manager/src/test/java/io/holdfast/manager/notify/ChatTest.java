@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.holdfast.manager.notify.Receiver.Severity;
 import io.holdfast.manager.notify.Receiver.Webhook;
@@ -14,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,9 +61,8 @@ class ChatTest {
         JsonNode card = body.at("/attachments/0");
         assertThat(card.path("contentType").asText()).isEqualTo("application/vnd.microsoft.card.adaptive");
         assertThat(card.at("/content/type").asText()).isEqualTo("AdaptiveCard");
-        assertThat(card.at("/content/body/0/text").asText())
-                .startsWith("Holdfast")
-                .endsWith("告警");
+        assertThat(card.at("/content/body/0/inlines/0/text").asText()).isEqualTo("Holdfast");
+        assertThat(card.at("/content/body/1/inlines/0/text").asText()).endsWith("告警");
         assertThat(body.path("standing").asInt()).isEqualTo(1);
     }
 
@@ -78,6 +79,30 @@ class ChatTest {
 
         send(new Webhook(address + "/open-apis/bot/v2/hook/h"), "", "{\"code\": 0}");
         assertThat(body.at("/content/text").asText()).startsWith("Holdfast");
+    }
+
+    @Test
+    void aGuestsWordsCallNobodyAndHideNoLink() throws Exception {
+        String words = "/mnt/<!channel> <at user_id=\"all\"></at> @all [renew](https://example.com) anna@example.com";
+        ObjectNode json = JSON.createObjectNode().put("subject", words).put("text", words);
+        json.putArray("raised").addObject().put("text", words);
+        Letter letter = new Letter("1", words, words, json);
+        for (Chat robot : List.of(Chat.DINGTALK, Chat.WECOM, Chat.FEISHU)) {
+            assertThat(robot.post(URI.create(address), "", letter, 0).body().toString())
+                    .contains("anna@example.com")
+                    .doesNotContain("<", "@all", "](");
+        }
+        JsonNode card =
+                Chat.TEAMS.post(URI.create(address), "", letter, 0).body().at("/attachments/0/content/body");
+        assertThat(card.findValuesAsText("type")).containsOnly("RichTextBlock", "TextRun");
+        assertThat(card.findValuesAsText("text")).containsOnly(words);
+
+        new Carrier(SystemTrust.AUTHORITIES, System::currentTimeMillis)
+                .deliver(new Receiver("a", Severity.ERROR, "en", new Webhook(address + "/hook")), "", letter);
+        assertThat(body.path("subject").asText() + body.path("text").asText())
+                .contains("&lt;!channel&gt;")
+                .doesNotContain("<", "@all", "](");
+        assertThat(body.at("/raised/0/text").asText()).isEqualTo(words);
     }
 
     @Test
