@@ -222,6 +222,8 @@ class TemplatesTest {
         assertThat(answer("//UnicastIpAddresses/IpAddress")).isEqualTo("192.0.2.7/24");
         assertThat(answer("count(//*[not(node())])")).isEqualTo("0");
 
+        assertKeptSecret(made.at("/hardware/disc"));
+
         agents.guestExitCode = 10;
         cluster.guestsAnswer();
         start("b");
@@ -252,6 +254,29 @@ class TemplatesTest {
                         .isFalse();
             }
         }
+    }
+
+    private void assertKeptSecret(JsonNode disc) {
+        String datastore = disc.at("/datastore/name").asText();
+        String file = "'datastore': '%s', 'volume': '%s'"
+                .formatted(datastore, disc.path("volume").asText());
+        String vm = "{'name': 'reader', 'cpuCores': 1, 'memoryBytes': 268435456, %s}";
+        assertThat(List.of(
+                        send(409, "GET", "/volumes/b-answers.iso/content", ""),
+                        send(
+                                409,
+                                "POST",
+                                "/volumes",
+                                "{'name': 'copy', 'datastore': '" + datastore + "', 'copyOf': 'b-answers.iso'}"),
+                        send(409, "POST", "/vms", vm.formatted("'hardware': {'disc': {" + file + "}}")),
+                        send(409, "POST", "/vms", vm.formatted("'disks': [{" + file + ", 'readOnly': true}]")),
+                        send(
+                                409,
+                                "POST",
+                                "/vms",
+                                vm.formatted(
+                                        "'disks': [{'datastore': '" + datastore + "', 'image': 'b-answers.iso'}]"))))
+                .allMatch(problem -> problem.path("code").asText().equals("customization-secret"));
     }
 
     private void finish(String path, String body) {

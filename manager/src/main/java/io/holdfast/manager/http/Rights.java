@@ -117,7 +117,10 @@ public record Rights(
         return volumes(enough, state).test(volume);
     }
 
-    /** Refuses a volume of another VM, or of none, to a caller whose role holds only in folders. */
+    /**
+     * For all that is put into a VM. Refuses a volume of another VM, or of none, to a caller whose role holds only in
+     * folders, and an {@link AnswerIsos answer ISO} to everybody.
+     */
     public void requireImage(State state, String field, DatastoreId datastore, String file) {
         if (!allows(state)
                 && state.volumes().values().stream()
@@ -126,6 +129,7 @@ public record Rights(
                                 && volume.file().equals(file))) {
             throw ProblemException.about(field, InventoryProblem.FOLDER_ONLY_IMAGES, field);
         }
+        AnswerIsos.refuse(state, field, datastore, file);
     }
 
     /** Whether the caller sees anything of this cluster. */

@@ -23,6 +23,7 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.customization.Customization;
 import io.holdfast.manager.customization.NewCustomization;
 import io.holdfast.manager.folders.Folder;
+import io.holdfast.manager.http.AnswerIsos;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Rights;
 import io.holdfast.manager.http.VmOperations;
@@ -325,10 +326,10 @@ public final class NewVm {
         }
         Volume iso = volume(
                 NewCustomization.isoDatastore(state, plain),
-                "answers.iso",
+                AnswerIsos.NAME,
                 false,
                 DiskFormat.RAW,
-                CloudInit.SEED_BYTES);
+                AnswerIsos.SIZE_BYTES);
         made.put(iso, asked.files());
         customization = asked.customization().withIso(iso.id());
         return plain.withHardware(plain.hardware().with(new Hardware.Disc(iso.datastore(), iso.file())));

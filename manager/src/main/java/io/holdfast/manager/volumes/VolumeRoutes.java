@@ -19,6 +19,7 @@ import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
+import io.holdfast.manager.http.AnswerIsos;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Doorkeeper;
@@ -223,7 +224,7 @@ public final class VolumeRoutes {
         DiskFormat thin =
                 Objects.requireNonNull(state.datastores().get(datastore)).formatFor(sharing.format(DiskFormat.QCOW2));
         if (fields.has("copyOf")) {
-            Volume source = Directory.volumeIn(state, "copyOf", fields.text("copyOf"));
+            Volume source = AnswerIsos.refuse("copyOf", Directory.volumeIn(state, "copyOf", fields.text("copyOf")));
             return VolumeWorks.volume(id, datastore, name, image, thin, fields.number("sizeBytes", source.sizeBytes()))
                     .madeOf(new Volume.Source.Copy(source.datastore(), source.file(), source.format()));
         }
@@ -289,7 +290,7 @@ public final class VolumeRoutes {
 
     private void download(Context context) throws IOException, InterruptedException {
         var found = directory.volume(context.pathParam("volume"));
-        works.download(context, found.loop(), found.thing());
+        works.download(context, found.loop(), AnswerIsos.refuse("volume", found.thing()));
     }
 
     private void upload(Context context) {

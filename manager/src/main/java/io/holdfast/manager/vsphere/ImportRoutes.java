@@ -9,6 +9,7 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.http.AnswerIsos;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Doorkeeper;
@@ -260,7 +261,9 @@ final class ImportRoutes {
     }
 
     private static @Nullable Volume virtioWin(Fields fields, State state) {
-        return fields.has("virtioWin") ? Directory.volumeIn(state, "virtioWin", fields.text("virtioWin")) : null;
+        return fields.has("virtioWin")
+                ? AnswerIsos.refuse("virtioWin", Directory.volumeIn(state, "virtioWin", fields.text("virtioWin")))
+                : null;
     }
 
     /** Lets a client ask before it uploads for hours. */
