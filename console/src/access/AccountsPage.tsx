@@ -2,6 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Button, Input, Popconfirm, Select, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
+import { requireUnchanged } from "../api/edits";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
@@ -146,10 +147,17 @@ function Accounts() {
     mutationFn: async ({
       account,
       body,
+      held,
     }: {
       account: string;
+      /** The roles that `body.roles` replace. */
+      held?: string[];
       body: { enabled?: boolean; locked?: boolean; roles?: string[] };
-    }) => unwrap("account", await client.PATCH("/accounts/{account}", { params: { path: { account } }, body })),
+    }) => {
+      const params = { path: { account } };
+      if (held) requireUnchanged(held, unwrap("account", await client.GET("/accounts/{account}", { params })).roles);
+      return unwrap("account", await client.PATCH("/accounts/{account}", { params, body }));
+    },
     onSettled: again,
   });
   const remove = useMutation({
@@ -186,7 +194,7 @@ function Accounts() {
           <Roles
             key={String(account.roles)}
             held={account.roles}
-            onSave={(roles) => change.mutate({ account: account.name, body: { roles } })}
+            onSave={(roles) => change.mutate({ account: account.name, body: { roles }, held: account.roles })}
           />
         ) : (
           roleNames(account.roles)
@@ -215,7 +223,9 @@ function Accounts() {
           ) : null}
           {account.enabled ? (
             <Popconfirm
-              title={t(account.name === identity?.name ? "access.disableOwnAsk" : "access.disableAsk", { name: account.name })}
+              title={t(account.name === identity?.name ? "access.disableOwnAsk" : "access.disableAsk", {
+                name: account.name,
+              })}
               onConfirm={() => change.mutate({ account: account.name, body: { enabled: false } })}
             >
               <Button size="small">{t("access.disable")}</Button>

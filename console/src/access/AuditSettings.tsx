@@ -1,7 +1,8 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Form, Input, InputNumber, Modal } from "antd";
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
+import { changedOf } from "../api/edits";
 import { useWords } from "../common/Words";
 
 type Wanted = Pick<Schemas["AuditSettings"], "retentionDays" | "syslog" | "authority">;
@@ -30,8 +31,14 @@ function Settings() {
     refetchInterval: 2000,
     gcTime: 0,
   });
+  const opened = useRef<Wanted>(undefined);
+  opened.current ??= known.data;
   const save = useMutation({
-    mutationFn: async (body: Wanted) => unwrap("settings", await client.PATCH("/audit/settings", { body })),
+    mutationFn: async (typed: Wanted) => {
+      const body = changedOf(opened.current, typed);
+      unwrap("settings", await client.PATCH("/audit/settings", { body }));
+      opened.current = typed;
+    },
     onSuccess: () => known.refetch(),
   });
   const problem = (save.error ?? known.error)?.message ?? known.data?.problem;

@@ -1,6 +1,8 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Form, InputNumber } from "antd";
+import { useRef } from "react";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
+import { changedOf } from "../api/edits";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
 import "./access.css";
@@ -15,8 +17,14 @@ export function IdleLimitsForm() {
     queryFn: async () => unwrap("limits", await client.GET("/idle-limits")),
     gcTime: 0,
   });
+  const opened = useRef<Limits>(undefined);
+  opened.current ??= known.data;
   const save = useMutation({
-    mutationFn: async (body: Limits) => unwrap("limits", await client.PATCH("/idle-limits", { body })),
+    mutationFn: async (typed: Limits) => {
+      const body = changedOf(opened.current, typed);
+      unwrap("limits", await client.PATCH("/idle-limits", { body }));
+      opened.current = typed;
+    },
   });
   if (known.error) return <LoadFailure error={known.error} onRetry={() => void known.refetch()} />;
   return (

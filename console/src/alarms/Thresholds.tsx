@@ -97,8 +97,8 @@ export function Thresholds() {
 function ThresholdDialog({ threshold, isOverride, onClose }: Edited & { onClose: () => void }) {
   const words = useWords();
   const { name, object, objectKind, enabled, limit, lastingMinutes, unit } = threshold;
-  async function save(typed: Schemas["ThresholdChange"]) {
-    const body = { ...typed, object: typed.object ?? object?.id };
+  async function save(typed: Schemas["ThresholdChange"], changed: Schemas["ThresholdChange"]) {
+    const body = { ...(isOverride ? typed : changed), object: typed.object ?? object?.id };
     unwrap("threshold", await client.PATCH("/thresholds/{threshold}", { params: { path: { threshold: name } }, body }));
     return undefined;
   }

@@ -3,7 +3,8 @@ import { Alert, Button, Checkbox, Col, Form, type FormRule, Input, InputNumber, 
 import { useState } from "react";
 import { Allowed } from "../access/Allowed";
 import { useOutcome } from "../actions";
-import { alertType, succeed } from "../api/client";
+import { alertType, succeed, unwrap } from "../api/client";
+import { namesakeIn, pick, requireUnchanged } from "../api/edits";
 import { useWords } from "../common/Words";
 import { useText, type Word } from "./Listing";
 
@@ -23,6 +24,11 @@ type Props<T> = {
   needs: "operator" | "administrator";
   fields?: Field[];
   initial?: Partial<T>;
+  /** What the request replaces as a whole, and how to read whether somebody has changed it meanwhile. */
+  replaces?: {
+    item: { name: string };
+    list: () => Promise<{ data?: { items: { name: string }[] }; error?: unknown; response: Response }>;
+  };
   send: (values: T) => Promise<{ response: Response; error?: unknown }>;
   onDone?: () => void;
 };
@@ -47,6 +53,7 @@ function Dialog<T extends object>({
   hint,
   fields = [],
   initial = {},
+  replaces,
   send,
   onDone,
   onClose,
@@ -56,8 +63,16 @@ function Dialog<T extends object>({
   const words = useWords();
   const title = [text(word), subject].filter(Boolean).join(" · ");
   const [form] = Form.useForm<T>();
+  const [opened] = useState(replaces?.item);
   const work = useMutation({
     mutationFn: async (values: T) => {
+      if (opened && replaces) {
+        // The field "bandwidth" is stored as bytesPerSecond.
+        const names = ["bytesPerSecond", ...fields.map(({ name }) => name)];
+        requireUnchanged(opened, namesakeIn(unwrap(word, await replaces.list()).items, opened), (of) =>
+          pick(of, names),
+        );
+      }
       const given = Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? "") !== ""));
       succeed(word, await send(given as T));
     },

@@ -2,6 +2,7 @@ import type { UseQueryResult } from "@tanstack/react-query";
 import { type FormRule, Space, Typography } from "antd";
 import { useState } from "react";
 import { client, type Schemas } from "../api/client";
+import { onlyIfNew } from "../api/edits";
 import { Action, type Field } from "./Action";
 import { Listing, useItems, useText, useTime, type Word } from "./Listing";
 
@@ -118,6 +119,7 @@ function EditRepository({ present }: { present?: Schemas["BackupRepository"] }) 
   return (
     <Action<Schemas["BackupRepositoryChange"] & { name: string; passwordAgain: string }>
       {...(present ? { word: "change", subject: present.name } : { word: "addRepository" })}
+      replaces={present && { item: present, list: () => client.GET("/backup-repositories") }}
       initial={present ?? { readBackDays: 7 }}
       hint="passwordHint"
       needs="administrator"
@@ -141,7 +143,7 @@ function EditRepository({ present }: { present?: Schemas["BackupRepository"] }) 
       ]}
       send={({ name, passwordAgain: _, ...body }) =>
         client.PUT("/backup-repositories/{repository}", {
-          params: { path: { repository: present?.name ?? name } },
+          params: { path: { repository: present?.name ?? name }, ...onlyIfNew(!present) },
           body,
         })
       }
@@ -188,6 +190,7 @@ function EditPolicy({ repositories, present }: { repositories: string[]; present
   return (
     <Action<Schemas["BackupPolicyChange"] & { name: string; bandwidth: number }>
       {...(present ? { word: "change", subject: present.name } : { word: "addPolicy" })}
+      replaces={present && { item: present, list: () => client.GET("/backup-policies") }}
       needs="administrator"
       initial={
         present
@@ -204,7 +207,7 @@ function EditPolicy({ repositories, present }: { repositories: string[]; present
       ]}
       send={({ name, bandwidth, ...rest }) =>
         client.PUT("/backup-policies/{policy}", {
-          params: { path: { policy: present?.name ?? name } },
+          params: { path: { policy: present?.name ?? name }, ...onlyIfNew(!present) },
           body: { ...rest, bytesPerSecond: bandwidth * mebibyte },
         })
       }

@@ -3,6 +3,7 @@ import { Button, Select, Space } from "antd";
 import { useState } from "react";
 import { Allowed } from "../access/Allowed";
 import { apiBase, client, type Schemas, unwrap } from "../api/client";
+import { onlyIfNew } from "../api/edits";
 import { useFormats } from "../i18n/format";
 import { Action } from "./Action";
 import { Listing, useItems, useText, useTime } from "./Listing";
@@ -108,6 +109,7 @@ function EditPlan({ repositories, present }: { repositories: string[]; present?:
   return (
     <Action<PlanForm>
       {...(present ? { word: "change", subject: present.name } : { word: "addPlan" })}
+      replaces={present && { item: present, list: () => client.GET("/recovery-plans") }}
       hint="planHint"
       needs="administrator"
       initial={
@@ -133,7 +135,7 @@ function EditPlan({ repositories, present }: { repositories: string[]; present?:
       ]}
       send={({ name, groups = "", networks, addresses, ...rest }) =>
         client.PUT("/recovery-plans/{plan}", {
-          params: { path: { plan: present?.name ?? name } },
+          params: { path: { plan: present?.name ?? name }, ...onlyIfNew(!present) },
           body: {
             ...rest,
             groups: groups.split(/[;；]/).map((group) => ({ vms: split(group) })),

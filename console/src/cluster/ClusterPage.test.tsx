@@ -27,6 +27,25 @@ describe("the first page", () => {
     expect(document.title).toBe("Cluster · Holdfast");
   });
 
+  it("names the running VMs that are not protected, and marks their tiles", async () => {
+    const protection = (holds: boolean) => ({ holds, code: "any", text: { en: "Its priority says so.", zh: "" } });
+    const vms = [
+      apiVm("safe", "host1", { protection: protection(true) }),
+      apiVm("bare", "host1", { protection: protection(false) }),
+      apiVm("off", null, { protection: protection(false), state: "stopped", desired: "stopped" }),
+    ];
+    await apply("snapshot", apiSnapshot({ vms }));
+    await show(<ClusterPage />);
+    expect(screen.getByTestId("unprotected").textContent).toMatch(
+      /^1 virtual machine is not.*bare Its priority says so.$/,
+    );
+    expect(document.querySelector('[data-vm="bare"]')?.textContent).toContain("not protected");
+    expect(document.querySelector('[data-vm="safe"]')?.textContent).not.toContain("not protected");
+
+    await apply("vm", apiVm("bare", "host1", { protection: protection(true) }));
+    expect(screen.queryByTestId("unprotected")).toBeNull();
+  });
+
   it("moves a tile when the VM is placed anew, as a journey from where it was", async () => {
     // happy-dom lays nothing out: say that the second host's tiles are 400 pixels to the right.
     vi.spyOn(HTMLElement.prototype, "getBoundingClientRect").mockImplementation(function (this: HTMLElement) {

@@ -19,6 +19,7 @@ import { HaBanner } from "./HaBanner";
 import { HostCard } from "./HostCard";
 import { Summary } from "./Summary";
 import { Unplaced } from "./Unplaced";
+import { Unprotected } from "./Unprotected";
 import { cardsPerPage, useClusterView } from "./useClusterView";
 
 const NextSteps = lazy(async () => ({ default: (await import("./NextSteps")).NextSteps }));
@@ -89,6 +90,9 @@ export function ClusterPage() {
       {isNew ? steps : null}
       <Summary hosts={hosts} vms={vms} counted={counted} page={page} lastFailover={failovers[0]} />
       <FailoverPanel failovers={failovers} />
+      <div className="notes">
+        <Unprotected cluster={cluster?.id} />
+      </div>
       {error ? <Alert type="error" showIcon message={error.message} /> : null}
       {error && !page ? null : (
         <Board

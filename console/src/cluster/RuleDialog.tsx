@@ -1,5 +1,6 @@
 import { Form, Input, InputNumber, Radio, Select } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
+import { namesakeIn, onlyIfNew, requireUnchanged } from "../api/edits";
 import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
 import { nameRules } from "../common/names";
@@ -33,27 +34,29 @@ function bodyOf({ kind, strict, vms, hosts, sites, priorities, vm, dependsOn }: 
   return { kind, strict, vms, hosts: hosts.map((host) => ({ host, priority: priorities?.[host] ?? 0 })) };
 }
 
+const typedOf = (rule: Schemas["Rule"]) => ({
+  name: rule.name,
+  kind: kindOf(rule),
+  strict: rule.strict ?? true,
+  vms: ids(rule.vms),
+  hosts: rule.hosts?.map(({ host }) => host.name) ?? [],
+  sites: rule.sites?.map(({ site }) => site) ?? [],
+  priorities: Object.fromEntries(
+    rule.sites?.map(({ site, priority = 0 }) => [site, priority]) ??
+      rule.hosts?.map(({ host, priority }) => [host.name, priority]) ??
+      [],
+  ),
+  vm: rule.vm?.id,
+  dependsOn: ids(rule.dependsOn),
+});
+
 /** Changes a rule, or adds one where it has no name yet. */
 export function RuleDialog({ things, onClose }: { things: readonly Rule[]; onClose: () => void }) {
   const words = useWords();
   const rule = things[0] as Rule;
   const cluster = rule.cluster.id;
   const [form] = Form.useForm<Typed>();
-  const initial = {
-    name: rule.name,
-    kind: kindOf(rule),
-    strict: rule.strict ?? true,
-    vms: ids(rule.vms),
-    hosts: rule.hosts?.map(({ host }) => host.name) ?? [],
-    sites: rule.sites?.map(({ site }) => site) ?? [],
-    priorities: Object.fromEntries(
-      rule.sites?.map(({ site, priority = 0 }) => [site, priority]) ??
-        rule.hosts?.map(({ host, priority }) => [host.name, priority]) ??
-        [],
-    ),
-    vm: rule.vm?.id,
-    dependsOn: ids(rule.dependsOn),
-  };
+  const initial = typedOf(rule);
   const { kind, strict, hosts, sites } = { ...initial, ...Form.useWatch([], { form, preserve: true }) };
   const known = useLive().clusters.find(({ id }) => id === cluster)?.sites ?? [];
   const offered = known.length > 1 || rule.kind !== initial.kind ? [...kinds, "apart-sites", "vm-site"] : kinds;
@@ -61,10 +64,8 @@ export function RuleDialog({ things, onClose }: { things: readonly Rule[]; onClo
   const choice = useHostChoice(cluster);
   const save = async (typed: Typed) => {
     const { name } = typed;
-    // The manager would replace it without a word.
-    if (!rule.name && (await loadRules(cluster)).some((other) => other.name === name))
-      throw new Error(words.t("rules.taken"));
-    const params = { path: { cluster, rule: name } };
+    if (rule.name) requireUnchanged(rule, namesakeIn(await loadRules(cluster), rule), typedOf);
+    const params = { path: { cluster, rule: name }, ...onlyIfNew(!rule.name) };
     unwrap("rule", await client.PUT("/clusters/{cluster}/rules/{rule}", { params, body: bodyOf(typed) }));
     return words.t("rules.saved", { name });
   };

@@ -9,7 +9,7 @@ import { Twin } from "../common/Twin";
 import { useTip } from "../common/useTip";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import { mostUrgent } from "../model/cluster";
+import { isExposed, mostUrgent } from "../model/cluster";
 import type { Host, Vm } from "../model/types";
 import { vmActions } from "../vms/vmActions";
 
@@ -32,7 +32,7 @@ const VmTile = memo(function VmTile({ vm, place }: VmTileProps) {
       <Link
         to="/vms/$vmName"
         params={{ vmName: vmInAddress(vm) }}
-        className={`tile tone-${vmTone[vm.state]} tile-${vm.state}`}
+        className={`tile tone-${isExposed(vm) ? "degraded tile-exposed" : vmTone[vm.state]} tile-${vm.state}`}
         {...menu([vm])}
         {...owner}
       >
@@ -42,6 +42,7 @@ const VmTile = memo(function VmTile({ vm, place }: VmTileProps) {
           <Twin vm={vm} />
         </span>{" "}
         <span className={vm.state === "running" ? "visually-hidden" : "tile-state"}>{state}</span>
+        {isExposed(vm) ? <span className="tile-state">{words.t("vm.unprotected")}</span> : null}
         {tip}
       </Link>
       {reason && place === "" ? <span className="tile-reason">{reason}</span> : null}

@@ -1,9 +1,10 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Form, type FormInstance, Modal } from "antd";
-import { type ReactNode, useId } from "react";
+import { type ReactNode, useId, useRef } from "react";
 import "./panel.css";
 import { useOutcome } from "../actions";
 import { alertType } from "../api/client";
+import { changedOf } from "../api/edits";
 import { useWords } from "./Words";
 
 interface FormDialogProps<Typed> {
@@ -18,7 +19,7 @@ interface FormDialogProps<Typed> {
   /** What the fields begin with is not there yet. */
   loading?: { isPending: boolean; error: Error | null };
   /** Returns the sentence that tells of the success, unless it has told that itself. */
-  save: (typed: Typed) => Promise<string | undefined>;
+  save: (typed: Typed, changed: Partial<Typed>) => Promise<string | undefined>;
   onClose: () => void;
   children: ReactNode;
 }
@@ -30,8 +31,12 @@ export function FormDialog<Typed>({ loading, onClose, ...props }: FormDialogProp
   const queries = useQueryClient();
   const [form] = Form.useForm<Typed>(props.form);
   const name = useId();
+  const isReady = !loading?.isPending && !loading?.error;
+  // The fields keep what they began with, also when `initial` follows the manager.
+  const opened = useRef<Partial<Typed>>(undefined);
+  if (isReady) opened.current ??= props.initial;
   const saving = useMutation({
-    mutationFn: props.save,
+    mutationFn: (typed: Typed) => props.save(typed, changedOf(opened.current, typed as Typed & object)),
     onSuccess: (sentence) => {
       if (sentence) outcome.done(sentence);
       onClose();
@@ -39,7 +44,6 @@ export function FormDialog<Typed>({ loading, onClose, ...props }: FormDialogProp
     onSettled: () => void queries.invalidateQueries(),
   });
   const error = saving.error ?? loading?.error;
-  const isReady = !loading?.isPending && !loading?.error;
   return (
     <Modal
       open

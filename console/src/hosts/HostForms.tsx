@@ -30,10 +30,8 @@ function useTitle(action: string, hosts: readonly Host[]): string {
 export function NameDialog({ things, onClose }: Props) {
   const words = useWords();
   const host = things[0] as Host;
-  const save = async (typed: { name: string; address: string }) => {
-    // What is not sent needs no second person.
-    const address = typed.address.trim();
-    await change(host, { name: typed.name, ...(address !== host.address && { address }) });
+  const save = async (typed: { name: string; address: string }, { name, address }: Partial<typeof typed>) => {
+    await change(host, { name, address: address?.trim() });
     return words.t("thing.saved", { name: typed.name });
   };
   return (

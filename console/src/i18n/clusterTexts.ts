@@ -172,7 +172,6 @@ export const clusterEn = {
     preferenceHelp: "The host with the highest number is chosen first.",
     sites: "Sites",
     two: "Choose two or more.",
-    taken: "A rule has this name already.",
     saved: "The rule {{name}} is saved.",
   },
   nextSteps: {
@@ -369,7 +368,6 @@ export const clusterZh: typeof clusterEn = {
     preferenceHelp: "数值最大的主机最先被选用。",
     sites: "站点",
     two: "请至少选择两台。",
-    taken: "已有同名规则。",
     saved: "已保存规则 {{name}}。",
   },
   nextSteps: {

@@ -98,7 +98,8 @@ export const datastoresEn = {
   survives: "Tolerates a pause of {{time}}",
   survivesAny: "Guests outlast a pause of any length",
   inFlight: "Restart waits",
-  inFlightHelp: "How long the storage may hold the writes of a dead host. A restart waits this long, unless the storage refuses them.",
+  inFlightHelp:
+    "How long the storage may hold the writes of a dead host. A restart waits this long, unless the storage refuses them.",
   hosts: "Hosts and their last lease write",
 } as const;
 
@@ -197,6 +198,7 @@ export const datastoresZh = {
   survives: "虚拟机可承受的存储中断：{{time}}",
   survivesAny: "虚拟机可承受任意时长的存储中断",
   inFlight: "等待在途写入",
-  inFlightHelp: "主机故障后，其写入在存储中可能滞留的最长时间。除非存储会拒绝这些写入，否则重启虚拟机前会等待这段时间。",
+  inFlightHelp:
+    "主机故障后，其写入在存储中可能滞留的最长时间。除非存储会拒绝这些写入，否则重启虚拟机前会等待这段时间。",
   hosts: "主机及最近一次租约写入耗时",
 };

@@ -47,6 +47,8 @@ export const frameEn = {
     waits: "{{label}} · {{name}}: waits",
     failed: "{{label}} · {{name}}: failed",
     noAnswer: "The manager did not answer. The request may still have arrived: look before you repeat it.",
+    conflict:
+      "Somebody has changed or removed this while you were editing. Nothing was saved. Close it and open it again to see what is stored now.",
     noAnswerToRead: "The manager did not answer.",
     dismiss: "Close",
   },
@@ -98,6 +100,7 @@ export const frameZh: typeof frameEn = {
     waits: "{{label}} · {{name}}：等待中",
     failed: "{{label}} · {{name}}：失败",
     noAnswer: "管理节点未应答。请求可能已送达，重试前请先查看结果。",
+    conflict: "在您编辑期间，其他人已修改或删除了此项。未保存任何内容。请关闭后重新打开，查看最新内容。",
     noAnswerToRead: "管理节点未应答。",
     dismiss: "关闭",
   },

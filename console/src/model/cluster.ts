@@ -35,6 +35,9 @@ export function picture(hosts: readonly Host[], vms: readonly Vm[], isInOrder = 
   };
 }
 
+/** It runs, and HA would not bring it back. */
+export const isExposed = (vm: Vm) => vm.state === "running" && !vm.isProtected;
+
 /** At most `limit` of the VMs. If some must be left out, those that should run and do not come first. */
 export function mostUrgent(vms: readonly Vm[], limit: number): readonly Vm[] {
   const isAway = (vm: Vm) => Number(vm.isWanted && vm.state !== "running");

@@ -5,6 +5,7 @@ import "./network.css";
 import { useMay } from "../access/identity";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
+import { onlyIfNew } from "../api/edits";
 import { useLive } from "../api/store";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
@@ -58,7 +59,10 @@ export function Switches({ cluster, only }: { cluster: string; only?: string }) 
       return unwrap(
         "switch",
         await (body
-          ? client.PUT("/clusters/{cluster}/switches/{switch}", { params, body })
+          ? client.PUT("/clusters/{cluster}/switches/{switch}", {
+              params: { ...params, ...onlyIfNew(edited === "new") },
+              body,
+            })
           : client.DELETE("/clusters/{cluster}/switches/{switch}", { params })),
       );
     },

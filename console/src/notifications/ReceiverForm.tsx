@@ -2,6 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Checkbox, Form, Input, Modal, Radio, Select } from "antd";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
+import { namesakeIn, onlyIfNew, requireUnchanged } from "../api/edits";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Receiver } from "./NotificationsPage";
@@ -59,14 +60,14 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
   const stored = receiver?.snmp ? "snmp" : receiver?.webhook ? "webhook" : "mail";
   const kind = Form.useWatch("kind", form) ?? stored;
   const store = useMutation({
-    mutationFn: async (fields: Fields) =>
-      unwrap(
-        "store",
-        await client.PUT("/receivers/{receiver}", {
-          params: { path: { receiver: fields.name } },
-          body: change(fields),
-        }),
-      ),
+    mutationFn: async (fields: Fields) => {
+      if (receiver) {
+        const now = namesakeIn(unwrap("receivers", await client.GET("/receivers")).items, receiver);
+        requireUnchanged(receiver, now, ({ delivery: _, ...settings }) => settings);
+      }
+      const params = { path: { receiver: fields.name }, ...onlyIfNew(!receiver) };
+      return unwrap("store", await client.PUT("/receivers/{receiver}", { params, body: change(fields) }));
+    },
     onSuccess: () => {
       outcome.done(words.t("thing.done"));
       onClose();

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { useMay } from "../access/identity";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
+import { requireUnchanged } from "../api/edits";
 import { useWords } from "../common/Words";
 
 type HostMemory = Schemas["HostMemory"];
@@ -36,14 +37,19 @@ function HostMemoryForm({ cluster, onClose }: { cluster: string; onClose: () => 
   const outcome = useOutcome();
   const [form] = Form.useForm<HostMemory>();
   const params = { path: { cluster } };
+  const load = async () => unwrap("cluster", await client.GET("/clusters/{cluster}", { params })).hostMemory ?? {};
   const present = useQuery({
     queryKey: ["hostMemory", cluster],
-    queryFn: async () => unwrap("cluster", await client.GET("/clusters/{cluster}", { params })).hostMemory ?? {},
+    queryFn: load,
+    // It stays what the form began with.
+    staleTime: "static",
     gcTime: 0,
   });
   const save = useMutation({
-    mutationFn: async (hostMemory: HostMemory) =>
-      unwrap("cluster", await client.PATCH("/clusters/{cluster}", { params, body: { hostMemory } })),
+    mutationFn: async (hostMemory: HostMemory) => {
+      requireUnchanged(present.data, await load());
+      return unwrap("cluster", await client.PATCH("/clusters/{cluster}", { params, body: { hostMemory } }));
+    },
     onSuccess: ({ name }) => {
       outcome.done(words.t("thing.saved", { name }));
       onClose();

@@ -4,6 +4,7 @@ import { useState } from "react";
 import "./readiness.css";
 import { client, type Schemas, unwrap } from "../api/client";
 import { usePageTitle } from "../app/usePageTitle";
+import { Unprotected } from "../cluster/Unprotected";
 import { LoadFailure } from "../common/LoadFailure";
 import { ClusterLink, HostLink } from "../common/links";
 import { Sentence } from "../common/Sentence";
@@ -62,7 +63,8 @@ export function ReadinessView({ readiness }: { readiness: Readiness }) {
   const words = useWords();
   const [shown, setShown] = useState<"all" | "open">("all");
   const open = readiness.checks.filter((check) => check.state !== "ok");
-  const light = lightOf(readiness.state);
+  const isShort = readiness.vms.protected < readiness.vms.total;
+  const light = lightOf(readiness.state === "ok" && isShort ? "warning" : readiness.state);
   return (
     <div className="page">
       <div className="page-head">
@@ -85,6 +87,9 @@ export function ReadinessView({ readiness }: { readiness: Readiness }) {
         </strong>
         <span>{words.t("readiness.vms", { protected: readiness.vms.protected, total: readiness.vms.total })}</span>
       </p>
+      <div className="notes">
+        <Unprotected />
+      </div>
       <div className="ready-subjects">
         {bySubject(shown === "all" ? readiness.checks : open).map((subject) => (
           <SubjectCard key={subject.id} subject={subject} />

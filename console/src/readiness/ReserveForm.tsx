@@ -4,6 +4,7 @@ import { useState } from "react";
 import { useMay } from "../access/identity";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
+import { requireUnchanged } from "../api/edits";
 import { useWords } from "../common/Words";
 
 type Reserve = Schemas["ReservePolicy"];
@@ -28,14 +29,19 @@ function ReserveForm({ cluster, onClose }: { cluster: string; onClose: () => voi
   const outcome = useOutcome();
   const [form] = Form.useForm<Reserve>();
   const params = { path: { cluster } };
+  const load = async () => unwrap("cluster", await client.GET("/clusters/{cluster}", { params })).reserve ?? {};
   const present = useQuery({
     queryKey: ["reserve", cluster],
-    queryFn: async () => unwrap("cluster", await client.GET("/clusters/{cluster}", { params })).reserve ?? {},
+    queryFn: load,
+    // It stays what the form began with.
+    staleTime: "static",
     gcTime: 0,
   });
   const save = useMutation({
-    mutationFn: async (reserve: Reserve) =>
-      unwrap("cluster", await client.PATCH("/clusters/{cluster}", { params, body: { reserve } })),
+    mutationFn: async (reserve: Reserve) => {
+      requireUnchanged(present.data, await load());
+      return unwrap("cluster", await client.PATCH("/clusters/{cluster}", { params, body: { reserve } }));
+    },
     onSuccess: ({ name }) => {
       outcome.done(words.t("thing.saved", { name }));
       onClose();

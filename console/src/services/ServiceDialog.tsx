@@ -1,5 +1,6 @@
 import { Form, Input, InputNumber, Radio, Select } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
+import { namesakeIn, onlyIfNew, requireUnchanged } from "../api/edits";
 import { useVm } from "../api/vms";
 import { FormDialog, required } from "../common/FormDialog";
 import { nameRules } from "../common/names";
@@ -68,10 +69,8 @@ export function ServiceDialog({ things, onClose }: { things: readonly Service[];
     values.map((value) => ({ value, label: t(`services.${group}.${value}`) }));
   const save = async (typed: Typed) => {
     const { name } = typed;
-    // The manager would replace it without a word.
-    if (!service.name && (await loadServices(cluster)).some((other) => other.name === name))
-      throw new Error(t("services.taken"));
-    const params = { path: { cluster, service: name } };
+    if (service.name) requireUnchanged(service, namesakeIn(await loadServices(cluster), service), typedOf);
+    const params = { path: { cluster, service: name }, ...onlyIfNew(!service.name) };
     unwrap("service", await client.PUT("/clusters/{cluster}/services/{service}", { params, body: bodyOf(typed) }));
     return t("services.saved", { name });
   };

@@ -23,7 +23,7 @@ export function RetentionDialog({ onClose }: DialogOf<Replica>) {
       title={t("sites.retention")}
       loading={stored}
       initial={stored.data}
-      save={async (body) => {
+      save={async (_, body) => {
         unwrap("retention", await client.PATCH("/replica-retention", { body }));
         return t("sites.retentionSaved");
       }}

@@ -3,6 +3,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { AutoComplete, Button, Checkbox, Form, Input, InputNumber, Select, type SelectProps } from "antd";
 import { useState } from "react";
 import { client, succeed, unwrap } from "../api/client";
+import { namesakeIn, onlyIfNew, pick, requireUnchanged } from "../api/edits";
 import { useNetworks } from "../api/hosts";
 import { FormDialog, required } from "../common/FormDialog";
 import { useWords } from "../common/Words";
@@ -26,8 +27,8 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
   const sites = useSites();
   const names = sites.data?.filter(({ state }) => state !== "pairing").map(({ name }) => name) ?? [];
   async function save({ name, networks, addresses, ...rest }: Typed) {
-    // A PUT would replace that plan, also one on backups.
-    if (!plan && (await loadPlans()).some((other) => other.name === name)) throw new Error(t("sites.taken"));
+    const fields = ["networks", "addresses", ...Object.keys(rest)];
+    if (plan) requireUnchanged(plan, namesakeIn(await loadPlans(), plan), (of) => pick(of, fields));
     const stayOff = rest.stayOff?.filter((vm) => rest.groups.some(({ vms }) => vms.includes(vm)));
     const left = plan?.groups
       .flatMap(({ vms }) => vms)
@@ -41,7 +42,8 @@ export function ReplicationDialog({ things: [plan], onClose }: DialogOf<Plan>) {
       networks: pairs(networks?.join()),
       addresses: pairs(addresses?.toLowerCase()),
     };
-    unwrap("recovery plan", await client.PUT("/recovery-plans/{plan}", { params: { path: { plan: name } }, body }));
+    const params = { path: { plan: name }, ...onlyIfNew(!plan) };
+    unwrap("recovery plan", await client.PUT("/recovery-plans/{plan}", { params, body }));
     return t(left?.length ? "sites.savedWithout" : "sites.saved", { name, names: left?.join(", ") });
   }
   return (

@@ -1,6 +1,7 @@
 import { Button, Checkbox, Form, Input, InputNumber, Modal, Select } from "antd";
 import { showDialog } from "../actions";
 import { client, unwrap } from "../api/client";
+import { onlyIfNew } from "../api/edits";
 import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
 import { ShellLine } from "../common/ShellLine";
@@ -24,19 +25,21 @@ export function SiteDialog({ things: [site], onClose }: DialogOf<Site>) {
   const { t } = useWords();
   const sites = useSites();
   const { clusters } = useLive();
-  async function save({ name = site?.name ?? "", address, code, newCode, cluster, subnet = "", rate }: Typed) {
-    if (!site && sites.data?.some((other) => other.name === name)) throw new Error(t("sites.taken"));
+  async function save(typed: Typed, changed: Partial<Typed>) {
+    const name = typed.name ?? site?.name ?? "";
+    // Of a site that exists, the manager keeps what is left out.
+    const sent = site ? changed : typed;
     const body = {
-      address: address.trim(),
-      code: code?.trim() || undefined,
-      newCode,
-      cluster,
-      subnet: subnet.trim(),
-      bytesPerSecond: Math.round((rate ?? 0) * mib),
+      address: sent.address?.trim(),
+      code: typed.code?.trim() || undefined,
+      newCode: typed.newCode,
+      cluster: sent.cluster,
+      subnet: sent.subnet?.trim(),
+      bytesPerSecond: "rate" in sent ? Math.round((sent.rate ?? 0) * mib) : undefined,
     };
     const made = unwrap(
       "peer site",
-      await client.PUT("/peer-sites/{site}", { params: { path: { site: name } }, body }),
+      await client.PUT("/peer-sites/{site}", { params: { path: { site: name }, ...onlyIfNew(!site) }, body }),
     );
     if (!made.code) return t("sites.saved", { name });
     showDialog({ key: "code", group: "change", label: () => name, Dialog: CodeDialog }, [{ ...made, id: name }]);

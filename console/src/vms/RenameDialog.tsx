@@ -17,8 +17,11 @@ export function RenameDialog(props: DialogProps<Vm>) {
       {...props}
       label={words.t("vmAction.rename")}
       initial={{ displayName: first?.displayName, name: first?.name }}
-      send={async (vm, { displayName, name }) => {
-        await changeVm(vm.id, { displayName: displayName.trim(), ...(name === vm.name ? {} : { name }) });
+      send={async (vm, { displayName, name }, changed) => {
+        // A VM without a display name shows its name, and would follow a new one.
+        const keepsShown = changed.name !== undefined && vm.displayName === vm.name;
+        const shown = keepsShown ? displayName : changed.displayName;
+        await changeVm(vm.id, { displayName: shown?.trim(), name: changed.name });
         if (name !== vm.name && router.state.location.pathname === `/vms/${vm.name}`)
           await router.navigate({
             to: "/vms/$vmName",

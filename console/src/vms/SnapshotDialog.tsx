@@ -68,9 +68,9 @@ export function EditSnapshotDialog({ vm, ...props }: { vm: Vm } & DialogProps<Sc
       label={words.t("vmPage.edit")}
       okText={words.t("vmCard.save")}
       initial={{ displayName: snapshot?.displayName || snapshot?.name, description: snapshot?.description ?? "" }}
-      send={async ({ id }, { displayName, description }) => {
+      send={async ({ id }, _, { displayName, description }) => {
         const params = { path: { vm: vm.id, snapshot: id } };
-        const body = { displayName: displayName.trim(), description };
+        const body = { displayName: displayName?.trim(), description };
         return unwrap("snapshot", await client.PATCH("/vms/{vm}/snapshots/{snapshot}", { params, body }));
       }}
     >

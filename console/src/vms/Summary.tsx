@@ -172,16 +172,21 @@ function Notes({ vm, detail }: Props) {
   );
 }
 
-function NotesDialog(props: DialogProps<VmDetail>) {
+export function NotesDialog(props: DialogProps<VmDetail>) {
   const words = useWords();
-  const { tags, contact, notes } = props.things[0] ?? {};
+  const [{ tags = [], contact, notes }] = useState<Partial<VmDetail>>(props.things[0] ?? {});
+  // Single tags are sent, so one that somebody else has added meanwhile stays.
+  const tagChange = (typed: string[]) => ({
+    addTags: typed.filter((tag) => !tags.includes(tag)),
+    removeTags: tags.filter((tag) => !typed.includes(tag)),
+  });
   return (
     <VmDialog<VmDetail, Pick<VmDetail, "tags" | "contact" | "notes">>
       {...props}
       label={words.t("vmPage.notesAndTags")}
       okText={words.t("vmCard.save")}
       initial={{ tags, contact, notes }}
-      send={(vm, values) => changeVm(vm.id, values)}
+      send={(vm, _, { tags: typed, ...texts }) => changeVm(vm.id, { ...texts, ...(typed && tagChange(typed)) })}
     >
       <Form.Item name="tags" label={words.t("vmCard.tags")}>
         <Select mode="tags" open={false} tokenSeparators={[",", " "]} />

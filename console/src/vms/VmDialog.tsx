@@ -18,7 +18,7 @@ interface Props<T, Values> extends DialogProps<T> {
   isReady?: boolean;
   width?: number;
   initial?: Partial<Values>;
-  send: (thing: T, values: Values) => Promise<unknown>;
+  send: (thing: T, values: Values, changed: Partial<Values>) => Promise<unknown>;
   children: ReactNode;
 }
 
@@ -28,9 +28,9 @@ export function VmDialog<T extends Thing, Values extends object>({ things, label
   const outcome = useOutcome();
   const only = things.length === 1 ? things[0] : undefined;
   const name = only ? nameOf(only) : words.t("vmPage.many", { number: things.length });
-  const save = async (values: Values) => {
-    const answer = only && (await send(only, values));
-    await outcome.each(label, things, async (thing) => (only ? answer : send(thing, values)));
+  const save = async (values: Values, changed: Partial<Values>) => {
+    const answer = only && (await send(only, values, changed));
+    await outcome.each(label, things, async (thing) => (only ? answer : send(thing, values, changed)));
     return undefined;
   };
   return (

@@ -5,6 +5,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { inGib } from "../lists/csv";
 import type { Column } from "../lists/useList";
+import { isExposed } from "../model/cluster";
 import type { Vm } from "../model/types";
 import { systemOf } from "./guest";
 import { IfSeen } from "./IfSeen";
@@ -137,13 +138,12 @@ export function useVmColumns(filter: VmFilter, isPaged: boolean): Column<Row>[] 
 function State({ vm }: { vm: Vm }) {
   const words = useWords();
   const formats = useFormats();
-  const isExposed = vm.state === "running" && !vm.isProtected;
   return (
     <>
       <VmState vm={vm} />
       {vm.reason ? <span className="cell-note vm-reason">{formats.text(vm.reason)}</span> : null}
-      {isExposed ? (
-        <span className="cell-note" title={formats.text(vm.protection)}>
+      {isExposed(vm) ? (
+        <span className="cell-note tone-degraded vm-exposed" title={formats.text(vm.protection)}>
           {words.t("vm.unprotected")}
         </span>
       ) : null}

@@ -1,5 +1,6 @@
 import { Checkbox, Form, Input, InputNumber, Select } from "antd";
 import { client, unwrap } from "../api/client";
+import { namesakeIn, onlyIfNew, requireUnchanged } from "../api/edits";
 import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
 import { nameRules } from "../common/names";
@@ -26,9 +27,9 @@ export function PlanDialog({ things: [wave], onClose }: { things: readonly Wave[
   const networks = cluster?.networks ?? [];
   const stores = (useDirectories().data ?? []).filter((one) => one.cluster.id === cluster?.id).map(({ name }) => name);
   const save = async (plan: Plan) => {
-    // The manager would replace it without a word.
-    if (!wave && (await loadWaves()).some(({ name }) => name === plan.name)) throw new Error(t("waves.taken"));
-    unwrap("wave", await client.PUT("/waves/{wave}", { params: pathOf(plan), body: bodyOf(plan) }));
+    if (wave) requireUnchanged(wave, namesakeIn(await loadWaves(), wave), planOf);
+    const params = { ...pathOf(plan), ...onlyIfNew(!wave) };
+    unwrap("wave", await client.PUT("/waves/{wave}", { params, body: bodyOf(plan) }));
     return t("waves.saved", { name: plan.name });
   };
   return (

@@ -872,7 +872,7 @@ paths:
       description: |
         Every host that reports checks the definition first (`reject-switch-host`). After the answer the hosts get the switch one by one.
         A host that fails rolls back, and the rollout stops with `failure`. Send the definition again to go on.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -948,7 +948,7 @@ paths:
       description: |
         Refused when strict rules could not all hold on the hosts of the cluster (`reject-rule-conflict` names the smallest set that cannot), when dependencies would form a cycle (`reject-dependency-cycle` names it), and when
         it names what does not exist. What cannot be decided in a bounded number of steps is accepted; if it does not hold, VMs wait with the rule as the reason.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -1735,6 +1735,7 @@ paths:
       operationId: setWave
       x-role: administrator
       summary: Plan a wave, or replace its plan
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}]
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/NewWave'}}}
@@ -2617,7 +2618,7 @@ paths:
       x-role: administrator
       summary: Add a service, or replace the one of this name
       description: The role is global, because a probe runs commands in guests, and has hosts connect to addresses.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
         content:
@@ -2935,6 +2936,7 @@ paths:
       operationId: putBackupRepository
       x-role: administrator
       summary: Add a repository or replace its settings. An empty location gets a new repository. Every connected host must reach it.
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}]
       requestBody:
         required: true
         content:
@@ -3159,6 +3161,7 @@ paths:
       operationId: putBackupPolicy
       x-role: administrator
       summary: Add a backup policy, or replace the one of this name
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}]
       requestBody:
         required: true
         content:
@@ -3232,6 +3235,7 @@ paths:
       operationId: putRecoveryPlan
       x-role: administrator
       summary: Add a recovery plan, or replace the one of this name
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}]
       requestBody:
         required: true
         content:
@@ -3627,6 +3631,7 @@ paths:
       operationId: putPeerSite
       x-role: administrator
       summary: Add a peer site, or change it. The first of the two sites gets a code, which the second one needs.
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}]
       requestBody:
         required: true
         content:
@@ -3703,6 +3708,7 @@ paths:
       x-role: administrator
       summary: Add a receiver, or replace the one of this name
       description: It is told at once of all alarms that stand and that it does not know. Password and token stay as they are when they are left out. They are forgotten when the server changes, so that no other one sees them.
+      parameters: [{$ref: '#/components/parameters/OnlyNew'}]
       requestBody:
         required: true
         content:
@@ -4129,6 +4135,7 @@ components:
     CountProtected: {name: countProtected, in: query, required: false, schema: {type: boolean, default: true}, description: 'False leaves `vms.protected` out of the status, which saves judging every VM'}
     Account: {name: account, in: path, required: true, schema: {type: string}, description: Its name}
     IdempotencyKey: {name: Idempotency-Key, in: header, required: false, schema: {type: string, maxLength: 200}}
+    OnlyNew: {name: If-None-Match, in: header, required: false, schema: {type: string, enum: ['*']}, description: 'Only add. A name that is taken gets 409 with the code `name-taken`, and nothing is replaced'}
     Cluster: {name: cluster, in: path, required: true, schema: {type: string}, description: Name or id}
     Host: {name: host, in: path, required: true, schema: {type: string}, description: Name or id}
     Datastore: {name: datastore, in: path, required: true, schema: {type: string}, description: Name or id}

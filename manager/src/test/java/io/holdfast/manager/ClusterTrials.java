@@ -118,7 +118,7 @@ final class ClusterTrials {
         trials.type("cluster show default", "10.0.3.5=third");
         trials.type("rule sites home twin --on north=5,south --soft", "home");
         trials.type("rule show home", "north=5 south=0");
-        trials.type("rule apart home twin imported --by-site --soft", "home");
+        trials.type("rule apart home twin imported --by-site --soft --replace", "home");
         trials.type("rule remove home", "home");
         trials.type("what-if --site north --plane link", "host1").exits(0, 6);
         trials.type("host set host2 --site north", "host2");

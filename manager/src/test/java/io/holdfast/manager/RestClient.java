@@ -81,6 +81,11 @@ class RestClient implements AutoCloseable {
         return send("GET", path, null, headers);
     }
 
+    /** Adds what the path names, unless it exists. Single quotes in the body stand for double ones. */
+    Answer putNew(String path, String body) {
+        return send("PUT", path, body.replace('\'', '"'), "If-None-Match", "*");
+    }
+
     Answer post(String path, String body, String... headers) {
         return send("POST", path, body, headers);
     }

@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,6 +133,20 @@ class TokenRightsTest {
         root.send("DELETE", "/accounts/li.na", null);
         person("li.na", OFFICER);
         assertThat(program.get("/vms").status()).isEqualTo(401);
+    }
+
+    @Test
+    void openStreamOfATokenEndsWithItsMaker() throws IOException {
+        Answer made = person("li.na", OFFICER).post("/tokens", "{\"name\": \"wall\", " + roles("viewer") + "}");
+        URLConnection stream = URI.create("http://127.0.0.1:" + root.manager.restPort() + "/api/v1/events/stream")
+                .toURL()
+                .openConnection();
+        stream.setRequestProperty(
+                "Authorization", "Bearer " + made.body().path("token").asText());
+        try (InputStream events = stream.getInputStream()) {
+            change(root, "li.na", "\"enabled\": false");
+            await().atMost(Duration.ofSeconds(40)).until(() -> events.read(new byte[1 << 16]) < 0);
+        }
     }
 
     @Test

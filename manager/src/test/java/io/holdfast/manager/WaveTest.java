@@ -27,6 +27,7 @@ class WaveTest extends VsphereRig {
     @Test
     void aCutOverShutsDownInReverseStartsInOrderAndOutlastsItsLeader() {
         accepted(plan(VMS, ""));
+        assertThat(manager.putNew(WAVE, "{}").code()).isEqualTo("name-taken");
         assertThat(manager.post(WAVE + "/preview", "").body().path("ready").asBoolean())
                 .isTrue();
         agents.repository.slowCopy = true;

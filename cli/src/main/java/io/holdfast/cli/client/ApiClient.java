@@ -201,6 +201,12 @@ public final class ApiClient implements AutoCloseable {
         return send("PUT", path, body);
     }
 
+    /** Adds what the path names. Refused with {@code name-taken} if it exists. */
+    public String putNew(String path, JsonNode body) {
+        return warned(sent("PUT", withEmergency(path, emergency), body, Map.of("If-None-Match", "*"))
+                .body());
+    }
+
     /** Changes what is at the path; the body of the answer. */
     public String patch(String path, JsonNode body) {
         return send("PATCH", path, body);
@@ -331,7 +337,7 @@ public final class ApiClient implements AutoCloseable {
 
     /** One try of a request that its caller repeats, with the same key, while the outcome is unknown. */
     public String attempt(String method, String path, @Nullable JsonNode body, String idempotencyKey) {
-        return sentOnce(method, path, body, idempotencyKey).body();
+        return sentOnce(method, path, body, Map.of(), idempotencyKey).body();
     }
 
     private String send(String method, String path, @Nullable JsonNode body) {
@@ -341,17 +347,23 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private Transport.Answer sent(String method, String path, @Nullable JsonNode body) {
+        return sent(method, path, body, Map.of());
+    }
+
+    private Transport.Answer sent(String method, String path, @Nullable JsonNode body, Map<String, String> more) {
         String idempotencyKey = UUID.randomUUID().toString();
         return atVirtualIp
                 ? Waiting.endless()
                         .bearing(ApiException::standsBy, VIRTUAL_IP_MOVES)
-                        .answer(() -> sentOnce(method, path, body, idempotencyKey))
-                : sentOnce(method, path, body, idempotencyKey);
+                        .answer(() -> sentOnce(method, path, body, more, idempotencyKey))
+                : sentOnce(method, path, body, more, idempotencyKey);
     }
 
-    private Transport.Answer sentOnce(String method, String path, @Nullable JsonNode body, String idempotencyKey) {
+    private Transport.Answer sentOnce(
+            String method, String path, @Nullable JsonNode body, Map<String, String> more, String idempotencyKey) {
         String content = body == null ? "" : body.toString();
         Map<String, String> headers = new HashMap<>(Map.of("Accept-Language", language));
+        headers.putAll(more);
         if (!method.equals("GET")) {
             headers.put("Idempotency-Key", idempotencyKey);
         }
@@ -367,7 +379,7 @@ public final class ApiClient implements AutoCloseable {
                 answer = transport.send(method, address(path), headers, body == null ? null : content);
             }
             if (standsBy(answer.status(), answer.body())) {
-                return sent(method, path, body);
+                return sent(method, path, body, more);
             }
             if (answer.status() >= FIRST_ERROR_STATUS) {
                 throw ApiException.refused(Problem.of(answer.status(), answer.body()));

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Given;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ReplaceOption;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -83,8 +85,9 @@ public final class RuleCommands implements Runnable {
                             paramLabel = "NAME",
                             defaultValue = DEFAULT_CLUSTER,
                             description = CLUSTER_DESCRIPTION)
-                    String cluster) {
-        return put(cluster, name, withVms("apart", soft, vms).bySite(Given.flag(bySite)));
+                    String cluster,
+            @Mixin ReplaceOption replace) {
+        return put(replace, cluster, name, withVms("apart", soft, vms).bySite(Given.flag(bySite)));
     }
 
     @Command(name = "together", aliases = "affinity", description = "Affinity: VMs run on one host")
@@ -97,8 +100,9 @@ public final class RuleCommands implements Runnable {
                             paramLabel = "NAME",
                             defaultValue = DEFAULT_CLUSTER,
                             description = CLUSTER_DESCRIPTION)
-                    String cluster) {
-        return put(cluster, name, withVms("together", soft, vms));
+                    String cluster,
+            @Mixin ReplaceOption replace) {
+        return put(replace, cluster, name, withVms("together", soft, vms));
     }
 
     @Command(
@@ -121,7 +125,8 @@ public final class RuleCommands implements Runnable {
                             paramLabel = "NAME",
                             defaultValue = DEFAULT_CLUSTER,
                             description = CLUSTER_DESCRIPTION)
-                    String cluster) {
+                    String cluster,
+            @Mixin ReplaceOption replace) {
         List<Api.RuleChange.HostsItem> entries = new ArrayList<>();
         for (String host : hosts) {
             int equals = host.indexOf('=');
@@ -129,7 +134,7 @@ public final class RuleCommands implements Runnable {
                     .host(equals < 0 ? host : host.substring(0, equals))
                     .priority(equals < 0 ? null : priority("HOST", host, host.substring(equals + 1))));
         }
-        return put(cluster, name, withVms("vm-host", soft, vms).hosts(Given.list(entries)));
+        return put(replace, cluster, name, withVms("vm-host", soft, vms).hosts(Given.list(entries)));
     }
 
     @Command(
@@ -152,7 +157,8 @@ public final class RuleCommands implements Runnable {
                             paramLabel = "NAME",
                             defaultValue = DEFAULT_CLUSTER,
                             description = CLUSTER_DESCRIPTION)
-                    String cluster) {
+                    String cluster,
+            @Mixin ReplaceOption replace) {
         List<Api.SitePriority> entries = new ArrayList<>();
         for (String site : sites) {
             String[] parts = site.split("=", 2);
@@ -160,7 +166,7 @@ public final class RuleCommands implements Runnable {
                     .site(parts[0])
                     .priority(parts.length == 1 ? null : priority("SITE", site, parts[1])));
         }
-        return put(cluster, name, withVms("vm-host", soft, vms).sites(entries));
+        return put(replace, cluster, name, withVms("vm-host", soft, vms).sites(entries));
     }
 
     @Command(name = "depends", description = "A VM starts only after others are ready")
@@ -174,8 +180,13 @@ public final class RuleCommands implements Runnable {
                             paramLabel = "NAME",
                             defaultValue = DEFAULT_CLUSTER,
                             description = CLUSTER_DESCRIPTION)
-                    String cluster) {
-        return put(cluster, name, new Api.RuleChange().kind("depends-on").vm(vm).dependsOn(on));
+                    String cluster,
+            @Mixin ReplaceOption replace) {
+        return put(
+                replace,
+                cluster,
+                name,
+                new Api.RuleChange().kind("depends-on").vm(vm).dependsOn(on));
     }
 
     @Command(name = "remove", description = "Removes a rule")
@@ -192,9 +203,9 @@ public final class RuleCommands implements Runnable {
         return session.removed("rule.removed", name);
     }
 
-    private int put(String cluster, String name, Api.RuleChange body) {
+    private int put(ReplaceOption replace, String cluster, String name, Api.RuleChange body) {
         Session session = root.session();
-        return session.done(session.api().put(path(cluster, name), body.json()), "rule.stored", name);
+        return session.done(replace.put(session, path(cluster, name), body.json()), "rule.stored", name);
     }
 
     private static String path(String cluster, String name) {

@@ -6,6 +6,7 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ReplaceOption;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
@@ -47,6 +48,9 @@ public final class NotifyCommands implements Runnable {
                 paramLabel = "en|zh",
                 description = "Language of the messages. Default: that of this command")
         private @Nullable String language;
+
+        @Mixin
+        private ReplaceOption replace = new ReplaceOption();
     }
 
     @Command(name = "list", description = "All receivers, and whether alarms reach them")
@@ -79,7 +83,7 @@ public final class NotifyCommands implements Runnable {
 
     @Command(
             name = "mail",
-            description = "Adds a receiver of mails, or changes it; it gets the alarms that stand at once",
+            description = "Adds a receiver of mails; it gets the alarms that stand at once",
             footer = {
                 "",
                 "The password is better not typed as an argument: leave --password out and set",
@@ -116,12 +120,12 @@ public final class NotifyCommands implements Runnable {
                 .from(from)
                 .to(to)
                 .password(secret(password, "HOLDFAST_MAIL_PASSWORD"));
-        return put(name, body(wanted).mail(mail));
+        return put(wanted, name, body(wanted).mail(mail));
     }
 
     @Command(
             name = "webhook",
-            description = "Adds a web address that gets alarms as JSON, or changes it",
+            description = "Adds a web address that gets alarms as JSON",
             footer = {"", "Example: notify webhook chat --url https://chat.example.com/hooks/holdfast"})
     int webhook(
             @Parameters(paramLabel = "NAME", description = "Your name for the receiver") String name,
@@ -140,12 +144,12 @@ public final class NotifyCommands implements Runnable {
                 .url(url)
                 .token(secret(token, "HOLDFAST_WEBHOOK_TOKEN"))
                 .proxy(proxy);
-        return put(name, body(wanted).webhook(webhook));
+        return put(wanted, name, body(wanted).webhook(webhook));
     }
 
     @Command(
             name = "snmp",
-            description = "Adds a receiver of SNMP notifications, or changes it",
+            description = "Adds a receiver of SNMP notifications",
             footer = {"", "Example: HOLDFAST_SNMP_PASSWORD=… notify snmp noc --to nms.example.com --username holdfast"})
     int snmp(
             @Parameters(paramLabel = "NAME", description = "Your name for the receiver") String name,
@@ -171,7 +175,7 @@ public final class NotifyCommands implements Runnable {
                 .username(username)
                 .acknowledged(!traps)
                 .password(secret(password, "HOLDFAST_SNMP_PASSWORD"));
-        return put(name, body(wanted).snmp(snmp));
+        return put(wanted, name, body(wanted).snmp(snmp));
     }
 
     private Api.ReceiverChange body(Wanted wanted) {
@@ -183,9 +187,10 @@ public final class NotifyCommands implements Runnable {
         return Given.text(typed == null ? root.environment(variable) : typed);
     }
 
-    private int put(String name, Api.ReceiverChange body) {
+    private int put(Wanted wanted, String name, Api.ReceiverChange body) {
         Session session = root.session();
-        return session.done(session.api().put(ApiClient.path("receivers", name), body.json()), "notify.stored", name);
+        return session.done(
+                wanted.replace.put(session, ApiClient.path("receivers", name), body.json()), "notify.stored", name);
     }
 
     @Command(name = "test", description = "Sends a test message now, and says what became of it")

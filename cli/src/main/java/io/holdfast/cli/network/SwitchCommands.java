@@ -167,7 +167,7 @@ public final class SwitchCommands implements Runnable {
         }
         Api.SwitchDefinition definition = new Api.SwitchDefinition();
         options.writeTo(definition);
-        return target.put(session, definition);
+        return target.create(session, definition);
     }
 
     @Command(name = "set", description = "Changes uplinks, bond mode or MTU, host by host")

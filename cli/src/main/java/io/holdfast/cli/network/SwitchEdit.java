@@ -45,11 +45,12 @@ final class SwitchEdit {
         Api.SwitchDefinition definition =
                 session.api().read(path(), Api.Switch::new).definition();
         edit.accept(definition);
-        return put(session, definition);
+        session.api().put(path(), definition.json());
+        return follow(session);
     }
 
-    int put(Session session, Api.SwitchDefinition definition) {
-        session.api().put(path(), definition.json());
+    int create(Session session, Api.SwitchDefinition definition) {
+        session.api().putNew(path(), definition.json());
         return follow(session);
     }
 

@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.command.ReplaceOption;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
@@ -107,7 +108,8 @@ public final class RepositoryCommands implements Runnable {
             @Option(names = "--append-only", description = "Holdfast deletes nothing there") boolean appendOnly,
             @Option(names = "--other-site", description = "Trust the site whose signing key is in HOLDFAST_SIGNING_KEY")
                     boolean otherSite,
-            @Mixin Use use) {
+            @Mixin Use use,
+            @Mixin ReplaceOption replace) {
         Session session = root.session();
         Api.BackupRepositoryChange body = new Api.BackupRepositoryChange()
                 .region(Given.text(use.region))
@@ -124,7 +126,7 @@ public final class RepositoryCommands implements Runnable {
         }
         return session.done(
                 VmBackupCommands.reading(
-                        session, () -> session.api().put(ApiClient.path("backup-repositories", name), body.json())),
+                        session, () -> replace.put(session, ApiClient.path("backup-repositories", name), body.json())),
                 "repository.added",
                 name);
     }

@@ -39,7 +39,7 @@ public final class VmStart {
             ObjectNode rule = Json.object().put("kind", "vm-host").put("strict", false);
             rule.putArray("vms").add(name);
             hosts.forEach(host -> rule.withArray("hosts").addObject().put("host", host));
-            session.api().put(ApiClient.path("clusters", vm.cluster().id(), "rules", name + "-hosts"), rule);
+            session.api().putNew(ApiClient.path("clusters", vm.cluster().id(), "rules", name + "-hosts"), rule);
         }
         if (!start) {
             return session.done(created, "vm.created", name);

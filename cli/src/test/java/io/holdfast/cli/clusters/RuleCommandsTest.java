@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.RecordedServer;
 import io.holdfast.cli.Run;
 import io.holdfast.cli.client.ExitCode;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,23 @@ class RuleCommandsTest {
         Run refused = Run.of(server, "rule apart r db1 db2");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
         assertThat(refused.err()).contains("a, r cannot all hold");
+    }
+
+    @Test
+    void takenNameIsReplacedOnlyOnRequest() {
+        server.http().createContext("/api/v1/clusters/default/rules/taken", exchange -> {
+            boolean onlyNew = exchange.getRequestHeaders().containsKey("If-None-Match");
+            exchange.sendResponseHeaders(onlyNew ? 409 : 200, 0);
+            exchange.getResponseBody()
+                    .write("{\"title\":\"Conflict\",\"code\":\"name-taken\"}".getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+
+        Run refused = Run.of(server, "rule apart taken db1 db2");
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.REFUSED);
+        assertThat(refused.err()).contains("--replace");
+        assertThat(Run.of(server, "rule apart taken db1 db2 --replace").exitCode())
+                .isZero();
     }
 
     @ParameterizedTest

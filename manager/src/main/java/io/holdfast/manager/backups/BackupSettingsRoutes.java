@@ -46,7 +46,10 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                                 context,
                                 records().all(BackupRecords.REPOSITORY).values().stream()
                                         .map(each -> withReadBack(context, each)))),
-                Route.put("/backup-repositories/{repository}", this::putRepository),
+                Route.putNamed(
+                        "/backup-repositories/{repository}",
+                        context -> records().all(BackupRecords.REPOSITORY).containsKey(context.pathParam("repository")),
+                        this::putRepository),
                 Route.delete("/backup-repositories/{repository}", this::removeRepository),
                 Route.get(
                         "/backup-policies",
@@ -54,7 +57,10 @@ public record BackupSettingsRoutes(BackupTasks tasks, BackupScheduler scheduler,
                                 context,
                                 records().all(BackupRecords.POLICY).values().stream()
                                         .map(BackupSettingsRoutes::view))),
-                Route.put("/backup-policies/{policy}", this::putPolicy),
+                Route.putNamed(
+                        "/backup-policies/{policy}",
+                        context -> records().all(BackupRecords.POLICY).containsKey(context.pathParam("policy")),
+                        this::putPolicy),
                 Route.delete("/backup-policies/{policy}", this::removePolicy),
                 Route.post("/backup-signing-key", this::showKey),
                 Route.get("/backup-status", this::status));

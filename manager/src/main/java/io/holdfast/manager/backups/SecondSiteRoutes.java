@@ -39,7 +39,7 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch
                 Route.get(SITE + "/{backup}/content", this::download),
                 Route.post(SITE + "/{backup}/actions/import", this::importPlans),
                 Route.get("/recovery-plans", this::list),
-                Route.put(PLAN, this::put),
+                Route.putNamed(PLAN, this::exists, this::put),
                 Route.delete(PLAN, this::remove),
                 Route.post(PLAN + "/actions/drill", this::drill),
                 Route.post(PLAN + "/actions/recover", this::recover));
@@ -205,5 +205,10 @@ public record SecondSiteRoutes(BackupRoutes backups, SiteBackups site, PlanWatch
                 .queuedAt(Texts.instant(job.queuedMillis))
                 .stage(shown.stage())
                 .failure(shown.failure());
+    }
+
+    private boolean exists(Context context) {
+        String name = context.pathParam("plan");
+        return replicas.has(name) || records().all(BackupRecords.PLAN).containsKey(name);
     }
 }

@@ -1,7 +1,9 @@
 package io.holdfast.manager.http;
 
+import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
+import java.util.function.Predicate;
 
 /**
  * One operation of openapi.yaml.
@@ -39,8 +41,21 @@ public record Route(HandlerType method, String path, Handler handler, Reach reac
         return new Route(HandlerType.POST, path, handler);
     }
 
+    /** For what exists once, such as settings. */
     public static Route put(String path, Handler handler) {
+        if (path.endsWith("}")) {
+            throw new IllegalArgumentException(path + " can add something: use putNamed");
+        }
         return new Route(HandlerType.PUT, path, handler);
+    }
+
+    /**
+     * Adds what the path names, or replaces it unless the caller only wants to add.
+     *
+     * @param exists whether there is something of that name
+     */
+    public static Route putNamed(String path, Predicate<Context> exists, Handler handler) {
+        return new Route(HandlerType.PUT, path, new NamedPut(path, exists, handler));
     }
 
     public static Route patch(String path, Handler handler) {

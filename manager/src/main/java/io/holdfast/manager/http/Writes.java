@@ -68,6 +68,11 @@ public final class Writes {
         return true;
     }
 
+    /** Whether a request with this key has been answered before. */
+    public boolean isRepeated(Context context) {
+        return key(context) instanceof String key && ledger.operation(key).isPresent();
+    }
+
     /**
      * Id of what a request makes that is stored before the request's answer is: the same for the same key, so that a
      * repetition finds what a manager that died in between has left.

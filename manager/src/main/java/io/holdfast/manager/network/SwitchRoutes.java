@@ -38,7 +38,7 @@ public final class SwitchRoutes {
         return List.of(
                 Route.get("/clusters/{cluster}/switches", this::list),
                 Route.get("/clusters/{cluster}/switches/{switch}", this::show),
-                Route.put("/clusters/{cluster}/switches/{switch}", this::put),
+                Route.putNamed("/clusters/{cluster}/switches/{switch}", this::exists, this::put),
                 Route.delete("/clusters/{cluster}/switches/{switch}", this::remove));
     }
 
@@ -97,5 +97,12 @@ public final class SwitchRoutes {
                     Rejected.reject(Rejected.Code.NOT_FOUND, "switch", Refusal.REJECT_UNKNOWN_SWITCH, name));
         }
         return view.of(state, known);
+    }
+
+    private boolean exists(Context context) {
+        String name = context.pathParam("switch");
+        return loop(context).state().cluster().switches().stream()
+                        .anyMatch(one -> one.name().equals(name))
+                && !writes.isRepeated(context);
     }
 }

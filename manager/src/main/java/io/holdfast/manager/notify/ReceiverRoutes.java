@@ -57,7 +57,7 @@ public final class ReceiverRoutes {
         return List.of(
                 Route.get("/receivers", this::list),
                 Route.get("/receivers/{receiver}", this::show),
-                Route.put("/receivers/{receiver}", this::put),
+                Route.putNamed("/receivers/{receiver}", this::exists, this::put),
                 Route.delete("/receivers/{receiver}", this::remove),
                 Route.post("/receivers/{receiver}/actions/test", this::test));
     }
@@ -312,5 +312,11 @@ public final class ReceiverRoutes {
             return outbox.troubled() ? "failed" : "waiting";
         }
         return outbox.deliveredMillis() == 0 ? "untried" : "ok";
+    }
+
+    private boolean exists(Context context) {
+        String name = context.pathParam("receiver");
+        return notifier.receivers().stream()
+                .anyMatch(sight -> sight.receiver().name().equals(name));
     }
 }

@@ -49,7 +49,7 @@ public final class RuleRoutes {
         return List.of(
                 Route.get("/clusters/{cluster}/rules", this::list),
                 Route.get("/clusters/{cluster}/rules/{rule}", this::show),
-                Route.put("/clusters/{cluster}/rules/{rule}", this::put),
+                Route.putNamed("/clusters/{cluster}/rules/{rule}", this::exists, this::put),
                 Route.delete("/clusters/{cluster}/rules/{rule}", this::remove));
     }
 
@@ -202,5 +202,10 @@ public final class RuleRoutes {
 
     private static List<Api.Reference> references(State state, List<VmId> vms) {
         return vms.stream().map(vm -> References.vm(state, vm)).toList();
+    }
+
+    private boolean exists(Context context) {
+        return loop(context).state().rules().containsKey(new RuleId(context.pathParam("rule")))
+                && !writes.isRepeated(context);
     }
 }

@@ -43,7 +43,7 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
         return List.of(
                 Route.get("/clusters/{cluster}/services", this::list),
                 Route.get("/clusters/{cluster}/services/{service}", this::show),
-                Route.put("/clusters/{cluster}/services/{service}", this::put),
+                Route.putNamed("/clusters/{cluster}/services/{service}", this::exists, this::put),
                 Route.delete("/clusters/{cluster}/services/{service}", this::remove));
     }
 
@@ -204,5 +204,10 @@ record ServiceRoutes(Directory directory, Writes writes, ReadinessDesk readiness
                                                         .name(),
                                                 sight.detail())))
                 .bootMillis(member.slowestBootMillis() < 0 ? null : member.slowestBootMillis());
+    }
+
+    private boolean exists(Context context) {
+        return loop(context).state().services().containsKey(context.pathParam("service"))
+                && !writes.isRepeated(context);
     }
 }

@@ -37,7 +37,10 @@ record PeerRoutes(Sites sites, WitnessLine witnesses) {
                                         .items(sites.records().current().peers().stream()
                                                 .map(this::view)
                                                 .toList()))),
-                Route.put(SITE, context -> sites.records().alone(() -> put(context))),
+                Route.putNamed(
+                        SITE,
+                        context -> sites.records().find(SiteRecords.PEER, context.pathParam("site")) != null,
+                        context -> sites.records().alone(() -> put(context))),
                 Route.delete(SITE, context -> sites.records().alone(() -> remove(context))));
     }
 

@@ -40,7 +40,10 @@ final class WaveRoutes {
         return List.of(
                 Route.get("/waves", this::list),
                 Route.get("/waves/{wave}", context -> Answers.json(context, view(find(context)))),
-                Route.put("/waves/{wave}", this::put),
+                Route.putNamed(
+                        "/waves/{wave}",
+                        context -> records.wave(context.pathParam("wave")).isPresent(),
+                        this::put),
                 Route.delete("/waves/{wave}", this::remove),
                 Route.post(
                         "/waves/{wave}/preview",
