@@ -126,7 +126,7 @@ enum Sabotage {
     LIVE_MOVE_ENDS_THE_GUEST(FenceSabotages.MoveEndsTheGuest::new, OPERATOR_MOVES),
 
     // Writes in flight, and fenced hosts.
-    START_IGNORES_WRITES_IN_FLIGHT(cut("StartOrder", "WritesInFlight.possible", false)),
+    START_IGNORES_WRITES_IN_FLIGHT(cut("StartOrder", "WritesInFlight.holdStart", false)),
     LOCK_OUT_WITHOUT_A_DRAIN_ENDS_THE_WAIT(cut("SanWrites.drainedGeneration", "drained", true)),
     WAKE_IGNORES_WRITES_IN_FLIGHT(cut("ParkedRuns", "holdWake", false)),
     FENCED_HOST_STAYS_OFF(cut("SuspectProbing", "FencedHosts.read", null)),

@@ -105,7 +105,7 @@ class ScriptedSabotageTest {
                 broken(
                         "an answer ignores writes in flight",
                         "SharedDisksTest.aPartnerHearsOfAnEndOnlyAfterTheWritesInFlight",
-                        cut("GuestFences", "possible", false)),
+                        cut("GuestFences", "possibleOnSharedDisk", false)),
                 broken(
                         "a BMC that had failed tells of a power loss",
                         "PatienceTest.aBmcThatHadFailedBeforeTellsOfNoPowerLoss",
@@ -192,7 +192,7 @@ class ScriptedSabotageTest {
                 broken(
                         "one lost command counts as a lost SAN",
                         "StorageLossTest.oneLostCommandOnASanEndsNoGuest",
-                        cut("StorageLoss.judge", "mayHangAlone", false)),
+                        cut("StorageLoss.waitMillis", "mayHangAlone", false)),
                 broken(
                         "a common outage counts as errors of each disk",
                         "StorageLossTest.storageThatIsAwayForEverybodyEndsNoGuestAndIsOneAlarm",
@@ -250,7 +250,7 @@ class ScriptedSabotageTest {
                 broken(
                         "a live move goes on to a host without storage",
                         "MoveWithoutStorageTest.moveToATargetThatAloneLosesItsStorageIsCancelledAndTheGuestRunsOn",
-                        cut("StorageLoss.judge", "callOff", null)),
+                        cut("StorageLoss.relocate", "callOff", null)),
                 broken(
                         "a cancel is waited for without end",
                         "MoveWithoutStorageTest.moveThatNoCancelEndsIsGivenUpWithoutItsSourceWhoseGuestIsKept",
