@@ -1,12 +1,10 @@
 package io.holdfast.agent;
 
-import io.holdfast.agent.state.WelcomeMemory;
-import java.util.concurrent.CompletableFuture;
-import io.holdfast.agent.keeper.client.StorageClients;
 import io.holdfast.agent.keeper.KeptLeases;
 import io.holdfast.agent.keeper.LeaseKeeper;
+import io.holdfast.agent.keeper.client.StorageClients;
 import io.holdfast.agent.state.BootRecord;
-import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.RealTime;
@@ -14,7 +12,7 @@ import io.holdfast.agent.system.WatchdogDevice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +48,8 @@ public final class KeeperMain {
     static LeaseKeeper start(AgentConfiguration settings) throws IOException {
         Files.createDirectories(settings.stateDirectory());
         Files.createDirectories(settings.runDirectory());
-        StorageClients clients = new StorageClients(settings.hostId(), StorageClientMain.command(settings.runDirectory()));
+        StorageClients clients =
+                new StorageClients(settings.hostId(), StorageClientMain.command(settings.runDirectory()));
         CompletableFuture<Void> opened = new CompletableFuture<>();
         clients.prepare(new WelcomeMemory(settings.stateDirectory()).last(), opened);
         KeptLeases.Host host = new KeptLeases.Host(

@@ -1,14 +1,14 @@
 package io.holdfast.agent;
 
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import io.holdfast.agent.keeper.client.AreaServer;
 import io.holdfast.agent.system.RealTime;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A storage client of the lease keeper, which starts it and talks to it through its standard input and output. */
 public final class StorageClientMain {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.holdfast.agent.system.Program;
-import java.io.IOException;
 import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
@@ -35,6 +34,7 @@ import io.holdfast.protocol.lease.MailboxRecord;
 import io.holdfast.protocol.lease.OwnershipRecord;
 import io.holdfast.protocol.lease.ParkedMarks;
 import io.holdfast.protocol.lease.SlotRun;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -227,12 +227,15 @@ class ParkingTest {
     }
 
     private static void suspend(ProcessHandle process) throws IOException {
-        assertThat(Program.of("sh", "-c", "kill -STOP " + process.pid()).run().failed()).isFalse();
+        assertThat(Program.of("sh", "-c", "kill -STOP " + process.pid()).run().failed())
+                .isFalse();
     }
 
     private void awaitRenewalsWithout(ProcessHandle client) {
         // A zombie has no command.
-        await("the client is gone").atMost(SOON).until(() -> client.info().command().isEmpty());
+        await("the client is gone")
+                .atMost(SOON)
+                .until(() -> client.info().command().isEmpty());
         long sequence = lease("any", lease -> true).getSequence();
         lease("renewed", lease -> lease.getSequence() > sequence + 2 && lease.getAgeMillis() < 1000);
     }

@@ -67,7 +67,8 @@ public sealed interface Event {
      * @param host null: none
      * @param cutOffSinceNanos since when it has not reached another of them; 0: it reaches all now
      */
-    record WithdrawalRead(Now now, DatastoreId datastore, @Nullable HostId host, long cutOffSinceNanos) implements Event {}
+    record WithdrawalRead(
+            Now now, DatastoreId datastore, @Nullable HostId host, long cutOffSinceNanos) implements Event {}
 
     /** The ids of all keys that VMs of this cluster need, and that this manager can't open now. */
     record KeysLocked(Now now, List<String> keys) implements Event {}
@@ -155,7 +156,13 @@ public sealed interface Event {
      * @param detail what was done, or what went wrong
      */
     record LockOutDone(
-            Now now, HostId host, DatastoreId datastore, OperationId operation, boolean confirmed, boolean drained, String detail)
+            Now now,
+            HostId host,
+            DatastoreId datastore,
+            OperationId operation,
+            boolean confirmed,
+            boolean drained,
+            String detail)
             implements Event {}
 
     /** Answer to {@link Command.LetIn}. */

@@ -96,7 +96,8 @@ class AwaitedHostTest {
     void vmsDoNotQueueForEverBehindStartsThatHang() {
         World full = World.withDefaults(3, 30);
         List<VmId> victims = full.on(1);
-        full.lost = command -> command instanceof Command.StartVm && command.host().equals(World.host(2));
+        full.lost =
+                command -> command instanceof Command.StartVm && command.host().equals(World.host(2));
         full.at(1).powerOff();
 
         full.run(120_000);

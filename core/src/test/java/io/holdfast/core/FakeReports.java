@@ -87,18 +87,24 @@ record FakeReports(FakeHost fake) {
 
     private LeaseStatus lease(DatastoreId datastore, long ageNanos, boolean holds) {
         return new LeaseStatus(
-                        datastore,
-                        fake.generation,
-                        fake.sequence,
-                        fake.neverRenewed ? -1 : ageNanos / 1_000_000,
-                        holds,
-                        "",
-                        5,
-                        fake.storageSlow,
-                        datastore.equals(SECOND) ? fake.spaceOnSecond : fake.space,
-                        fake.forgedMail,
-                        fake.paths,
-                        fake.noCarrier, LeaseLegs.ONE, LeaderInstant.UNKNOWN, null, 0, fake.lateWrites, fake.pathPauseMillis);
+                datastore,
+                fake.generation,
+                fake.sequence,
+                fake.neverRenewed ? -1 : ageNanos / 1_000_000,
+                holds,
+                "",
+                5,
+                fake.storageSlow,
+                datastore.equals(SECOND) ? fake.spaceOnSecond : fake.space,
+                fake.forgedMail,
+                fake.paths,
+                fake.noCarrier,
+                LeaseLegs.ONE,
+                LeaderInstant.UNKNOWN,
+                null,
+                0,
+                fake.lateWrites,
+                fake.pathPauseMillis);
     }
 
     private static LeaseObservation observation(DatastoreId datastore, HostId host, FakeHost.Seen slot) {

@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
@@ -10,7 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.holdfast.core.inventory.HaSettings;
 
 /** With default settings, the shutdown or reboot of a host stops only the guests that cannot migrate. */
 class HostRebootTest {
@@ -48,14 +48,16 @@ class HostRebootTest {
     @Test
     void guestThatNoOtherHostMayTakeWaitsForTheRebootAlsoAfterASecondCommand() {
         VmId bound = guests.getFirst();
-        ask(new Request.PutRule(new Rule.VmHost(
-                new RuleId("licence"), true, List.of(bound), List.of(new Rule.HostPriority(HOST, 1)))));
+        ask(new Request.PutRule(
+                new Rule.VmHost(new RuleId("licence"), true, List.of(bound), List.of(new Rule.HostPriority(HOST, 1)))));
 
         ask(new Request.ShutDownHost(HOST, true));
         world.until(30_000, () -> world.on(1).isEmpty());
         ask(new Request.ShutDownHost(HOST, true));
 
-        assertThat(world.sent(Command.StopVm.class)).extracting(Command.StopVm::vm).containsOnly(bound);
+        assertThat(world.sent(Command.StopVm.class))
+                .extracting(Command.StopVm::vm)
+                .containsOnly(bound);
         assertThat(world.state.hostWork().get(HOST).frozen()).containsExactly(bound);
         boot();
         world.until(120_000, () -> world.on(1).containsAll(guests));
@@ -85,6 +87,4 @@ class HostRebootTest {
     private void ask(Request request) {
         assertThat(world.request(request)).isNull();
     }
-
-
 }

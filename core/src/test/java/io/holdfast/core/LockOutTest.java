@@ -197,7 +197,8 @@ class LockOutTest {
     @Test
     void answerToALockOutOfBeforeTheSuspicionProvesNothing() {
         Script script = new Script(true);
-        script.feed(new Event.LockOutDone(script.now(), Script.H1, Script.A, new OperationId(5, 1), true, false, "late"));
+        script.feed(
+                new Event.LockOutDone(script.now(), Script.H1, Script.A, new OperationId(5, 1), true, false, "late"));
         assertThat(script.proven()).isFalse();
     }
 

@@ -8,7 +8,9 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
 import org.junit.jupiter.api.Test;
 
-/** The pause of a host's paths to a SAN lengthens its lease. {@link World} fails at the first instant with two writers. */
+/**
+ * The pause of a host's paths to a SAN lengthens its lease. {@link World} fails at the first instant with two writers.
+ */
 class PathPauseTest {
     private final World world = World.withDefaults(3, 3, new Datastore.Location.San("3600a0b80", true));
     private final FakeHost host = world.at(1);

@@ -26,8 +26,7 @@ class PatienceCheckTest {
 
     private List<String> path(long millis) {
         return lines(new Pause.SanPath("array", millis)).stream()
-                .map(line -> line.finding() + " "
-                        + line.arguments().getLast())
+                .map(line -> line.finding() + " " + line.arguments().getLast())
                 .toList();
     }
 

@@ -22,15 +22,18 @@ class SanWritesTest {
     @BeforeEach
     void reservedSan() {
         Datastore store = world.state.datastores().get(FakeHost.STORE);
-        assertThat(world.request(new Request.ChangeDatastore(
-                        new Datastore(store.id(), store.name(), store.location(), Datastore.SCSI_DRIVER, true, (int) BOUND))))
+        assertThat(world.request(new Request.ChangeDatastore(new Datastore(
+                        store.id(), store.name(), store.location(), Datastore.SCSI_DRIVER, true, (int) BOUND))))
                 .isNull();
         world.arrayDrains = true;
     }
 
     private long millisFromProofToNextRun() {
         long run = world.state.placements().get(vm).run();
-        world.until(90_000, () -> world.database.proofs.stream().anyMatch(record -> record.vm().equals(vm)));
+        world.until(
+                90_000,
+                () -> world.database.proofs.stream()
+                        .anyMatch(record -> record.vm().equals(vm)));
         return world.until(2 * BOUND, () -> world.state.placements().get(vm).run() > run);
     }
 
@@ -59,7 +62,8 @@ class SanWritesTest {
 
     @Test
     void aLockOutThatIsTheProofNeedsNoWaitEither() {
-        world.request(new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(3000)));
+        world.request(
+                new Request.ChangeSettings(world.state.cluster().settings().withPatienceMillis(3000)));
         host.bmcDead = true;
         host.powerOff();
         assertThat(millisFromProofToNextRun()).isLessThan(1500);
@@ -94,7 +98,8 @@ class SanWritesTest {
     @Test
     void aParkedGuestThatTheGateKeepsIsNotLockedOutForItsNeighbour() {
         VmId kept = world.on(1).getLast();
-        assertThat(world.request(new Request.ChangeVm(world.state.vms().get(kept).withPriority(RestartPriority.NEVER))))
+        assertThat(world.request(
+                        new Request.ChangeVm(world.state.vms().get(kept).withPriority(RestartPriority.NEVER))))
                 .isNull();
         long run = world.state.placements().get(kept).run();
         PatienceTest.cut(true, host);

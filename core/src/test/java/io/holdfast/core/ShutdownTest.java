@@ -6,18 +6,18 @@ import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.HaSettings;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.PowerSchedule;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.settings.ShutdownPolicy;
+import java.time.DayOfWeek;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.holdfast.core.settings.ShutdownPolicy;
-import java.time.Instant;
-import java.time.DayOfWeek;
-import io.holdfast.core.inventory.PowerSchedule;
 
 /** Guests that do not react to the power button. */
 class ShutdownTest {
@@ -92,8 +92,11 @@ class ShutdownTest {
             case "desired state" -> ask(new Request.SetRequestedState(VM, RequestedState.STOPPED));
             case "cold migration" -> ask(new Request.MoveVm(VM, elsewhere(), false));
             default -> {
-                String soon = Instant.ofEpochMilli(world.now().wallMillis() + 60_000).toString().substring(11, 16);
-                ask(new Request.ChangeVm(vm().withSchedule(new PowerSchedule("", soon, List.of(DayOfWeek.values()), "UTC", 0))));
+                String soon = Instant.ofEpochMilli(world.now().wallMillis() + 60_000)
+                        .toString()
+                        .substring(11, 16);
+                ask(new Request.ChangeVm(
+                        vm().withSchedule(new PowerSchedule("", soon, List.of(DayOfWeek.values()), "UTC", 0))));
                 world.run(60_000);
                 ask(new Request.FollowSchedule(VM, true));
             }

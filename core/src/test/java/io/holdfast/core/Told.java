@@ -97,7 +97,7 @@ final class Told {
                         mount,
                         metadataPercent,
                         one.lateWrites(),
- one.pathPauseMillis()))
+                        one.pathPauseMillis()))
                 .toList();
         return new Report(
                 of.sequence(),

@@ -66,7 +66,6 @@ final class World {
     /** A SAN that locks a host out also ends the writes that it has taken from it. */
     boolean arrayDrains;
 
-
     long copyMillis = 500;
     /** Guests do not react to the power button. */
     boolean deaf;
@@ -490,7 +489,14 @@ final class World {
                 after(lockOutMillis, () -> {
                     boolean done = !storageDead && host.obeys(lock.operation());
                     host.lockedOut |= done;
-                    feed(new Event.LockOutDone(now(), host.id, lock.datastore().id(), lock.operation(), done, done && arrayDrains, "test"));
+                    feed(new Event.LockOutDone(
+                            now(),
+                            host.id,
+                            lock.datastore().id(),
+                            lock.operation(),
+                            done,
+                            done && arrayDrains,
+                            "test"));
                 });
             case Command.LetIn let ->
                 after(lockOutMillis, () -> {

@@ -76,7 +76,9 @@ class AgedRepositoryTest extends BackupRoutesRig {
         // Nobody has deleted the other VMs, although the inventory lacks them.
         age(BACKUPS, number -> {
             StoredBackup.Builder backup = backup(number, number < 3 ? web : new UUID(0, number).toString(), "any");
-            return number > 0 && number < 6 ? backup.setSignature(BackupSignatures.signature(key, backup.build())) : backup;
+            return number > 0 && number < 6
+                    ? backup.setSignature(BackupSignatures.signature(key, backup.build()))
+                    : backup;
         });
         send(204, "DELETE", "/vms/web", "");
         send(200, "PUT", "/backup-policies/nightly", "{'repository': 'nas', 'tag': 'none', 'keepDeletedDays': 1}");

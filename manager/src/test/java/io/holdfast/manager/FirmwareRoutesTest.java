@@ -12,12 +12,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
 
 /** UEFI variables and TPM state go where their VM goes. */
 class FirmwareRoutesTest {
@@ -92,7 +92,8 @@ class FirmwareRoutesTest {
         post(201, "/volumes", "{'datastore': 'fast', 'name': 'golden', 'image': true, 'copyOf': 'a-disk0'}");
         create(201, "fresh", "'copyOf': 'a', 'tpmState': 'new'");
         create(201, "twin", "'copyOf': 'a', 'datastore': 'fast'");
-        assertThat(manager.send("DELETE", "/vms/a?keepFirmware=false", null).status()).isEqualTo(204);
+        assertThat(manager.send("DELETE", "/vms/a?keepFirmware=false", null).status())
+                .isEqualTo(204);
         assertThat(agents.files.contains(file)
                         || !manager.get("/volumes/twin-firmware")
                                 .body()
@@ -132,7 +133,11 @@ class FirmwareRoutesTest {
             assertThat(manager.send("DELETE", "/vms/" + request, null).status()).isEqualTo(204);
         }
 
-        assertThat(manager.get("/volumes").body().path("items").valueStream().map(each -> each.path("name").asText()))
+        assertThat(manager.get("/volumes")
+                        .body()
+                        .path("items")
+                        .valueStream()
+                        .map(each -> each.path("name").asText()))
                 .containsExactlyInAnyOrder("kept-disk0", "kept-firmware", "declined-disk0", "plain-disk0");
     }
 

@@ -131,8 +131,12 @@ class FourEyesSitesTest {
                             .code())
                     .isEqualTo(WAITS);
             agree("replica retention --hours 24 --days 6 --minutes 60 --budget 0");
-            assertThat(person.send("PATCH", "/replica-retention", "{\"budgetBytes\": " + (100L << 30) + "}").status()).isEqualTo(200);
-            assertThat(person.send("PATCH", "/replica-retention", "{\"budgetBytes\": 0}").code()).isEqualTo(WAITS);
+            assertThat(person.send("PATCH", "/replica-retention", "{\"budgetBytes\": " + (100L << 30) + "}")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(person.send("PATCH", "/replica-retention", "{\"budgetBytes\": 0}")
+                            .code())
+                    .isEqualTo(WAITS);
 
             String id = person.post(points, "{\"name\": \"patch\"}")
                     .body()

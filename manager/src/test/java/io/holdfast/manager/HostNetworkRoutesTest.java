@@ -182,7 +182,8 @@ class HostNetworkRoutesTest {
     void aChangeDoesNotWaitForEverForAMigrationThatCannotBegin() {
         manager.post("/hosts/host2/actions/maintenance", "{\"enabled\": true}");
         String rule = "{'kind': 'vm-host', 'strict': true, 'vms': ['vm1'], 'hosts': [{'host': 'host2'}]}";
-        assertThat(manager.send("PUT", "/clusters/default/rules/licence", rule.replace('\'', '"')).status())
+        assertThat(manager.send("PUT", "/clusters/default/rules/licence", rule.replace('\'', '"'))
+                        .status())
                 .isLessThan(300);
 
         begin(PROFILE);

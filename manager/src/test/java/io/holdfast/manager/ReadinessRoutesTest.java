@@ -3,12 +3,12 @@ package io.holdfast.manager;
 import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.protocol.agent.Welcome;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.store.Backup;
 import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.LunStatus;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,8 @@ class ReadinessRoutesTest {
             agents.lun = lun.setPauseMillis(12_000).build();
             await().until(() -> patience(manager).contains("host2: The host needs 12 s to leave a dead path to lun"));
             assertThat(patience(manager)).contains("expires only after 27 s");
-            await().until(() -> cluster.host("host2").welcome instanceof Welcome told && told.getLease().getLossMillis() == 17_000);
+            await().until(() -> cluster.host("host2").welcome instanceof Welcome told
+                    && told.getLease().getLossMillis() == 17_000);
 
             Report.Builder slowBond = Report.newBuilder();
             slowBond.getHardwareBuilder()

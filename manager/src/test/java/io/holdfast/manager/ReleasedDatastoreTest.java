@@ -114,7 +114,8 @@ class ReleasedDatastoreTest {
                         "--object=secret,id=key,data=" + passphrase,
                         "--cmd=read -P 68 0 4k",
                         "--image-opts",
-                        "driver=qcow2,encrypt.key-secret=key,file.filename=" + datastore.resolve(vm.disks().getFirst().volume())))
+                        "driver=qcow2,encrypt.key-secret=key,file.filename="
+                                + datastore.resolve(vm.disks().getFirst().volume())))
                 .startsWith("read 4096/4096");
     }
 

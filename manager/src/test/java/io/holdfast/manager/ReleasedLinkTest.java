@@ -36,7 +36,8 @@ class ReleasedLinkTest {
     /** What that site's manager has received of this type, in its order. Each message must mean what it meant. */
     private static <T extends Message> List<T> heard(Release release, String site, Class<T> type) throws IOException {
         List<T> messages = new ArrayList<>();
-        for (String line : release.part("link/" + site).text("heard.tsv.gz").lines().toList()) {
+        for (String line :
+                release.part("link/" + site).text("heard.tsv.gz").lines().toList()) {
             String[] recorded = line.split("\t", -1);
             byte[] bytes = Base64.getDecoder().decode(recorded[1]);
             Message now = recorded[0].equals("SiteWord") ? SiteWord.parseFrom(bytes) : SiteQuestion.parseFrom(bytes);
@@ -90,7 +91,10 @@ class ReleasedLinkTest {
                 TestManager manager = TestManager.start(own, hosts, new TestManager.Panel())) {
             assertThat(manager.get("/peer-sites").items().toString()).contains(":" + closed.getLocalPort());
             for (SiteQuestion question : questions) {
-                SiteWord now = stored(ledger, other).askInTls(question, path -> manager.get(path).body().path("sealed").asText());
+                SiteWord now = stored(ledger, other)
+                        .askInTls(
+                                question,
+                                path -> manager.get(path).body().path("sealed").asText());
 
                 assertThat(now.getNonce()).isEqualTo(question.getNonce());
                 assertThat(now.getFormat()).isEqualTo(last.getFormat());

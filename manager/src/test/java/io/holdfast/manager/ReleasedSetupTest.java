@@ -34,10 +34,16 @@ class ReleasedSetupTest {
                 TwinAgents agents = ReleasedStateTest.onTheDayOf(setup);
                 TestManager manager = TestManager.start(state(setup, server), agents, new TestManager.Panel())) {
             OnTheClock.await()
-                    .until(() -> manager.get("/encryption").body(), now -> now.path("state").asText().equals("ready") && now.at("/keyServer/reachable").asBoolean());
+                    .until(
+                            () -> manager.get("/encryption").body(),
+                            now -> now.path("state").asText().equals("ready")
+                                    && now.at("/keyServer/reachable").asBoolean());
 
             ReleasedStateTest.answersAsThen(setup, manager);
-            assertThat(manager.get("/clusters/default/host-networks").body().at("/profile/networks/1/addresses").asText())
+            assertThat(manager.get("/clusters/default/host-networks")
+                            .body()
+                            .at("/profile/networks/1/addresses")
+                            .asText())
                     .isEqualTo("10.77.2.11-10.77.2.99/24");
         }
     }
@@ -48,7 +54,8 @@ class ReleasedSetupTest {
         Release setup = release.part("setup");
         try (PlayedKeyServer server = keyServer(setup)) {
             Path state = state(setup, server);
-            try (SqlLedger ledger = ReleasedStateTest.ledger(MigratedDatabase.at(state.resolve("holdfast.db")), state)) {
+            try (SqlLedger ledger =
+                    ReleasedStateTest.ledger(MigratedDatabase.at(state.resolve("holdfast.db")), state)) {
                 Vm payroll = ReleasedStateTest.loaded(ledger).vms().values().stream()
                         .filter(vm -> vm.name().equals("payroll"))
                         .findFirst()

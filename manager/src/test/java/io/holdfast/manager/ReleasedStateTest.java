@@ -45,7 +45,10 @@ class ReleasedStateTest {
     private static final JsonMapper JSON = new JsonMapper();
     /** Their answers tell of the moment, and nothing of what is stored. */
     private static final Set<String> MOMENTARY_PATHS = Set.of("/status", "/readiness", "/management", "/alarms");
-    /** What only hosts and peers tell; the port of the test's key server; deliveries, which go on; sentences; and the renewal time of a profile. */
+    /**
+     * What only hosts and peers tell; the port of the test's key server; deliveries, which go on; sentences; and the
+     * renewal time of a profile.
+     */
     private static final Pattern NOT_STORED = Pattern.compile("""
             /hosts.*\\.(state|stateSince|since|libvirtConnected|planes|power|watchdog\\.path|cpuLoadCores|memoryUsedBytes)
             |/hosts.*\\.(bridges|reportedAddress)

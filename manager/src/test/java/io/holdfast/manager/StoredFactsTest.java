@@ -57,7 +57,8 @@ class StoredFactsTest extends BackupRoutesRig {
         send(204, "DELETE", "/vms/web?disks=true", "");
         agents.advance(Duration.ofMinutes(3));
 
-        assertThat(placesOf(id)).isSubsetOf("audit_entries", "journal", "timeline", "operations", "proofs", "task", "deleted-vm");
+        assertThat(placesOf(id))
+                .isSubsetOf("audit_entries", "journal", "timeline", "operations", "proofs", "task", "deleted-vm");
     }
 
     /** The tables that have this text, and of {@code access_records} the kinds. */

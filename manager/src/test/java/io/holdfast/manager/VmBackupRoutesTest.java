@@ -194,7 +194,8 @@ class VmBackupRoutesTest extends BackupRoutesRig {
     void aKnownRepositoryThatIsAwayIsNotCreatedAnew() {
         agents.repository.away = true;
 
-        assertThat(send(502, "PUT", NAS, ACCESS + ", 'readBackDays': 2}").toString()).contains("mount it again");
+        assertThat(send(502, "PUT", NAS, ACCESS + ", 'readBackDays': 2}").toString())
+                .contains("mount it again");
         send(502, "PUT", "/backup-repositories/twin", ACCESS.replace("/mnt/nas", "/mnt//nas/") + "}");
 
         assertThat(agents.repository.away).isTrue();

@@ -59,7 +59,8 @@ final class Traps {
             case GRANTS_ARE_NEVER_WITHHELD -> faults(HASTY, "bmc-lazy@39000+90000:0.0,host-frozen@40000+3800:0.0");
             case GRACE_THAT_THE_PROOF_DOES_NOT_COUNT -> faults(NO_BMC + ",both-networks-cut@40000+30000:0.0");
             case WAKE_IGNORES_WRITES_IN_FLIGHT -> faults("both-switches-down@40000+4000:0.0");
-            case START_IGNORES_WRITES_IN_FLIGHT, LOCK_OUT_WITHOUT_A_DRAIN_ENDS_THE_WAIT -> faults("power-off@40000+20000:0.0");
+            case START_IGNORES_WRITES_IN_FLIGHT, LOCK_OUT_WITHOUT_A_DRAIN_ENDS_THE_WAIT ->
+                faults("power-off@40000+20000:0.0");
             case STRICT_GROUP_WAITS_FOR_A_MEMBER_THAT_IS_NEVER_RESTARTED ->
                 faults("guest-never-restarts@15000+0:0.0,guests-together@15000+120000:0.0,power-cut@20000+110000:0.0");
             case ONE_RENEWED_LEASE_KEEPS_A_PARKED_GUEST ->

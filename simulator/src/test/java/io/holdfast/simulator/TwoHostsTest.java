@@ -48,8 +48,7 @@ class TwoHostsTest {
         Datastore pool = List.copyOf(start.datastores().values()).getLast();
         start = start.apply(new Change.PutDatastore(new Datastore(
                 pool.id(), pool.name(), new Datastore.Location.Ceph("fsid", List.of("monitor"), "p", "user", "key"))));
-        world = new World(
-                settings, seed, start, Invariants.all(), new Trace(true), rules, World.Behaviour.HEALTHY);
+        world = new World(settings, seed, start, Invariants.all(), new Trace(true), rules, World.Behaviour.HEALTHY);
         world.hosts().forEach(host -> host.powerOn(world.dice().between(0, SECOND)));
         world.managers().forEach(manager -> manager.powerOn(manager.index == seed % 2 ? SECOND : 2 * SECOND));
         pass(10);

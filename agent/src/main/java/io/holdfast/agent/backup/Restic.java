@@ -120,7 +120,10 @@ final class Restic {
     /** Newer versions try a failed request again for 15 minutes. Only for a command that prints little. */
     private boolean awaitWithoutRetries(Process restic) throws IOException, InterruptedException {
         while (!restic.waitFor(RETRY_SECONDS, TimeUnit.SECONDS)) {
-            List<String> retries = said(job.folder().resolve(LOG)).lines().filter(line -> line.contains(RETRY)).toList();
+            List<String> retries = said(job.folder().resolve(LOG))
+                    .lines()
+                    .filter(line -> line.contains(RETRY))
+                    .toList();
             if (!retries.isEmpty()) {
                 end(restic);
                 throw new Retrying(complaint(retries.getLast()));
@@ -296,13 +299,16 @@ final class Restic {
     /** One line, from the fatal error on. With {@code --json}, newer versions print that error as JSON. */
     static String inWords(String said) {
         String plain = said.lines().map(Restic::withoutJson).collect(Collectors.joining("\n"));
-        return plain.substring(Math.max(0, plain.indexOf("Fatal: "))).replaceAll("\\s+", " ").strip();
+        return plain.substring(Math.max(0, plain.indexOf("Fatal: ")))
+                .replaceAll("\\s+", " ")
+                .strip();
     }
 
     private static String withoutJson(String line) {
         try {
             return line.startsWith("{")
-                            && JsonParser.parseString(line).getAsJsonObject().get("message") instanceof JsonPrimitive text
+                            && JsonParser.parseString(line).getAsJsonObject().get("message")
+                                    instanceof JsonPrimitive text
                     ? text.getAsString()
                     : line;
         } catch (JsonParseException cutOff) {

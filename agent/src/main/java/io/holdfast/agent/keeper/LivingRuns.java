@@ -1,6 +1,5 @@
 package io.holdfast.agent.keeper;
 
-import java.util.TreeSet;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.DyingProcesses;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -116,7 +116,9 @@ final class LivingRuns implements Runnable {
         return ended().stream().filter(run -> !written.contains(run.vmId())).collect(Collectors.toSet());
     }
 
-    /** Before a kill, which takes the sockets along. The run must name {@link #withAllDatastores all its datastores}. */
+    /**
+     * Before a kill, which takes the sockets along. The run must name {@link #withAllDatastores all its datastores}.
+     */
     void disconnect(GuardedRun run) {
         if (run.getProcess().getPid() != 0) {
             sockets.resetIfPossible(run.getProcess(), Drivers.ports(welcome.get(), run.getDatastoresList()));

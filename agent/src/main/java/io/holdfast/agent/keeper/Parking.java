@@ -1,16 +1,5 @@
 package io.holdfast.agent.keeper;
 
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.Future;
-import java.util.concurrent.CompletableFuture;
-import java.util.Optional;
-import java.io.UncheckedIOException;
-import java.util.function.BiConsumer;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.nio.file.Path;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.agent.system.DyingProcesses;
@@ -24,10 +13,21 @@ import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -67,7 +67,12 @@ final class Parking {
     private final Map<ProcessId, Entry> entries = new ConcurrentHashMap<>();
     private final Map<ProcessId, Silenced> silenced = new HashMap<>();
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Thread.ofPlatform().daemon().name("parking").factory());
+            THREADS,
+            THREADS,
+            10,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().daemon().name("parking").factory());
 
     /** {@code post} publishes {@link #list}. {@code former} is the list of the keeper before. */
     Parking(
@@ -230,7 +235,9 @@ final class Parking {
         return quiet;
     }
 
-    /** Each run costs hundreds of system calls. A host with more guests has more processors, so these share the work. */
+    /**
+     * Each run costs hundreds of system calls. A host with more guests has more processors, so these share the work.
+     */
     private void silenceAll(List<GuardedRun> runs, BiConsumer<GuardedRun, IOException> unknown) {
         Map<GuardedRun, CompletableFuture<Optional<Silenced>>> begun = new LinkedHashMap<>();
         for (GuardedRun run : runs) {
@@ -247,7 +254,8 @@ final class Parking {
                 result.resultNow().ifPresent(done -> silenced.put(run.getProcess(), done));
             } else {
                 Throwable failure = result.exceptionNow();
-                unknown.accept(run, failure instanceof UncheckedIOException e ? e.getCause() : new IOException(failure));
+                unknown.accept(
+                        run, failure instanceof UncheckedIOException e ? e.getCause() : new IOException(failure));
             }
         });
     }
@@ -266,7 +274,10 @@ final class Parking {
             sockets.reset(open, Drivers.ports(welcome.get(), run.getDatastoresList()));
             open.resetConnections();
             List<Path> devices = run.getParkable() ? open.devices() : open.blockDevices();
-            if (!still && !onBlockDevice(run) && nfs.among(run.getDatastoresList()).isEmpty() && process.stuck()) {
+            if (!still
+                    && !onBlockDevice(run)
+                    && nfs.among(run.getDatastoresList()).isEmpty()
+                    && process.stuck()) {
                 throw new IOException("a thread does not come back from the kernel");
             }
             return still ? Optional.of(new Silenced(open, devices)) : Optional.empty();

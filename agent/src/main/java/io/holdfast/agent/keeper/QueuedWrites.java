@@ -1,11 +1,5 @@
 package io.holdfast.agent.keeper;
 
-import java.util.stream.Collectors;
-import java.util.function.BiConsumer;
-import java.util.Collections;
-import java.util.Set;
-import java.util.List;
-import java.util.ArrayList;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.agent.system.WaitingPackets;
@@ -13,15 +7,21 @@ import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Whether the kernel's network may still send a write of a run whose connections are reset or closed. Its queues are
@@ -84,7 +84,8 @@ final class QueuedWrites {
                 forget(process);
                 unknown.accept(each.run(), new IOException(each.flush().exceptionNow()));
             } else if (flushed == Future.State.SUCCESS && !(each.heldPackets() && sockets.holdPackets(process))) {
-                // Packets that stay get no second flush: each one restarts the timer by which the kernel resets a hung card.
+                // Packets that stay get no second flush: each one restarts the timer by which the kernel resets a hung
+                // card.
                 forget(process);
                 ended.add(each.run());
             }

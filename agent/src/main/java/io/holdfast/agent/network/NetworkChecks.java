@@ -113,7 +113,8 @@ final class NetworkChecks {
             if (!link.address.isEmpty()
                     && !Programs.run("ip", "-o", "address", "show", "dev", link.name)
                             .contains(" " + link.address + " ")) {
-                throw new IOException(link.name + " has not got the address " + link.address + "; see the journal of systemd-networkd");
+                throw new IOException(link.name + " has not got the address " + link.address
+                        + "; see the journal of systemd-networkd");
             }
             if (!link.address.isEmpty()) {
                 requireLink(link.name);

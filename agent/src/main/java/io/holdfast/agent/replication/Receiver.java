@@ -209,7 +209,10 @@ final class Receiver {
                 status.setHistory(open.history());
             }
             record.getKeptList().forEach(kept -> status.addKept(kept.getPoint()));
-            return status.setProblem(Stream.of(writing.text(), keeping.text(), clock.disagreement()).filter(text -> !text.isEmpty()).findFirst().orElse(""));
+            return status.setProblem(Stream.of(writing.text(), keeping.text(), clock.disagreement())
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()
+                    .orElse(""));
         });
     }
 }

@@ -510,7 +510,8 @@ final class Replica implements AutoCloseable {
         if (!record().hasHistory()) {
             return false;
         }
-        if (log.compact(1000L * order.getKeepAllSeconds()) || log.thin(1000L * order.getKeepAllSeconds(), KeptPoints.longestMillis(order))) {
+        if (log.compact(1000L * order.getKeepAllSeconds())
+                || log.thin(1000L * order.getKeepAllSeconds(), KeptPoints.longestMillis(order))) {
             return true;
         }
         // The history outlives a failover only with a snapshot.

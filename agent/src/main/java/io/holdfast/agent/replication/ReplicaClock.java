@@ -107,6 +107,8 @@ final class ReplicaClock {
             return "";
         }
         return "the clock of the replica's host is %d s %s that of the VM's host, so its points may bear wrong times; let both follow a time server"
-                .formatted(Math.abs(Math.round(reading.leadMillis() / 1000.0)), reading.leadMillis() > 0 ? "behind" : "ahead of");
+                .formatted(
+                        Math.abs(Math.round(reading.leadMillis() / 1000.0)),
+                        reading.leadMillis() > 0 ? "behind" : "ahead of");
     }
 }

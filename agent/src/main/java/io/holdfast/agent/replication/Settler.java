@@ -41,8 +41,7 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
         }
         kept.dropViews();
         OptionalLong number = KeptPoints.inHistory(record(), wanted);
-        JournalRecord.Builder next =
-                number.isPresent() ? byHistory(number.getAsLong()) : bySnapshot(wanted);
+        JournalRecord.Builder next = number.isPresent() ? byHistory(number.getAsLong()) : bySnapshot(wanted);
         if (next.hasHistory()) {
             next.getHistoryBuilder().setSettledOn(wanted);
         }
@@ -70,7 +69,8 @@ record Settler(ReplicaDisks disks, Journal journal, UndoLog log, KeptPoints kept
             }
         }
         deleteStaleIfItFits();
-        // Only the record that settles the replica names the copy. Until then a failure leaves the newest point as such.
+        // Only the record that settles the replica names the copy. Until then a failure leaves the newest point as
+        // such.
         ReplicaPoint point = log.point(number);
         JournalRecord.Builder next = withBase(point);
         if (number < newest()) {

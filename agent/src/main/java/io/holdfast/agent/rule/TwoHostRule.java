@@ -5,9 +5,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Upholds Ceph's choice between two storage hosts that do not reach each other. Left alone, the OSDs that Ceph has given
- * up start again through the witness, after ten minutes or a reboot. They accuse the others, and from then on each host
- * waits for the other's data. Both hosts apply this rule to the same OSD map, so it needs no manager and no record.
+ * Upholds Ceph's choice between two storage hosts that do not reach each other. Left alone, the OSDs that Ceph has
+ * given up start again through the witness, after ten minutes or a reboot. They accuse the others, and from then on
+ * each host waits for the other's data. Both hosts apply this rule to the same OSD map, so it needs no manager and no
+ * record.
  */
 public final class TwoHostRule {
     /** A path that fails again before the returning host has caught up may leave Ceph with the old data. */

@@ -55,7 +55,8 @@ public final class DyingProcesses {
     private static boolean slow(FrozenProcess process) throws IOException {
         // The reset of a device is slow at any size.
         return !QemuProcesses.dying(process.pid())
-                && (residentBytes(process.pid()) >= LARGE_BYTES || process.descriptors().passedDevice().isPresent());
+                && (residentBytes(process.pid()) >= LARGE_BYTES
+                        || process.descriptors().passedDevice().isPresent());
     }
 
     /** Takes the rest of the proof for a frozen process whose writes to files have ended. Kill it next. */

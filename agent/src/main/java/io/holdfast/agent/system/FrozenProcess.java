@@ -47,101 +47,101 @@ public record FrozenProcess(int pid, long startTicks) {
      * @param targets the kernel's name of each descriptor, without event counters
      */
     public record Descriptors(FrozenProcess owner, Map<Integer, String> targets) {
-    /** Resets every TCP connection of the process, and discards what they have queued. */
-    public void resetConnections() throws IOException {
-        int process = owner.open();
-        try {
-            for (int socket : sockets()) {
-                reset(QemuProcesses.borrow(process, socket));
+        /** Resets every TCP connection of the process, and discards what they have queued. */
+        public void resetConnections() throws IOException {
+            int process = owner.open();
+            try {
+                for (int socket : sockets()) {
+                    reset(QemuProcesses.borrow(process, socket));
+                }
+            } finally {
+                LibC.close(process);
             }
-        } finally {
-            LibC.close(process);
         }
-    }
 
-    List<Integer> sockets() {
-        return targets.entrySet().stream()
-                .filter(open -> open.getValue().startsWith("socket:"))
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    /**
-     * The block devices that the process has open, as their folders in /sys.
-     *
-     * @throws IOException also when it drives a PCI or USB device, which no freezer stops
-     */
-    public List<Path> devices() throws IOException {
-        if (passedDevice().orElse(null) instanceof String device) {
-            throw new IOException("its device " + device + " works on while it is frozen");
+        List<Integer> sockets() {
+            return targets.entrySet().stream()
+                    .filter(open -> open.getValue().startsWith("socket:"))
+                    .map(Map.Entry::getKey)
+                    .toList();
         }
-        return blockDevices();
-    }
 
-    /** One of the PCI or USB devices that it drives. */
-    Optional<String> passedDevice() {
-        return targets.values().stream()
-                .filter(open -> open.startsWith("/dev/vfio/") || open.startsWith("/dev/bus/usb/"))
-                .findAny();
-    }
+        /**
+         * The block devices that the process has open, as their folders in /sys.
+         *
+         * @throws IOException also when it drives a PCI or USB device, which no freezer stops
+         */
+        public List<Path> devices() throws IOException {
+            if (passedDevice().orElse(null) instanceof String device) {
+                throw new IOException("its device " + device + " works on while it is frozen");
+            }
+            return blockDevices();
+        }
 
-    /**
-     * Takes the bus from its PCI devices, as the kernel does when the process has ended. The guest can't go on after
-     * it.
-     */
-    void stopDma() throws IOException {
-        for (Map.Entry<Integer, String> open : targets.entrySet()) {
-            if (open.getValue().equals("anon_inode:[vfio-device]")
-                    || open.getValue().startsWith("/dev/vfio/devices/")) {
-                int device = owner.borrow(open.getKey());
-                try (Arena arena = Arena.ofConfined()) {
-                    MemorySegment command = arena.allocate(JAVA_SHORT);
-                    long moved = LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
-                    command.set(JAVA_SHORT, 0, (short) (command.get(JAVA_SHORT, 0) & ~BUS_MASTER));
-                    moved += LibC.pwrite(device, command, Short.BYTES, PCI_COMMAND);
-                    moved += LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
-                    if (moved != 3L * Short.BYTES || (command.get(JAVA_SHORT, 0) & BUS_MASTER) != 0) {
-                        throw new IOException("a PCI device stays a bus master");
+        /** One of the PCI or USB devices that it drives. */
+        Optional<String> passedDevice() {
+            return targets.values().stream()
+                    .filter(open -> open.startsWith("/dev/vfio/") || open.startsWith("/dev/bus/usb/"))
+                    .findAny();
+        }
+
+        /**
+         * Takes the bus from its PCI devices, as the kernel does when the process has ended. The guest can't go on
+         * after it.
+         */
+        void stopDma() throws IOException {
+            for (Map.Entry<Integer, String> open : targets.entrySet()) {
+                if (open.getValue().equals("anon_inode:[vfio-device]")
+                        || open.getValue().startsWith("/dev/vfio/devices/")) {
+                    int device = owner.borrow(open.getKey());
+                    try (Arena arena = Arena.ofConfined()) {
+                        MemorySegment command = arena.allocate(JAVA_SHORT);
+                        long moved = LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+                        command.set(JAVA_SHORT, 0, (short) (command.get(JAVA_SHORT, 0) & ~BUS_MASTER));
+                        moved += LibC.pwrite(device, command, Short.BYTES, PCI_COMMAND);
+                        moved += LibC.pread(device, command, Short.BYTES, PCI_COMMAND);
+                        if (moved != 3L * Short.BYTES || (command.get(JAVA_SHORT, 0) & BUS_MASTER) != 0) {
+                            throw new IOException("a PCI device stays a bus master");
+                        }
+                    } finally {
+                        LibC.close(device);
                     }
-                } finally {
-                    LibC.close(device);
                 }
             }
         }
-    }
 
-    /** As {@link #devices}, for a process that will be killed. */
-    public List<Path> blockDevices() throws IOException {
-        List<Path> devices = new ArrayList<>();
-        for (Map.Entry<Integer, String> open : targets.entrySet()) {
-            // Nothing else is looked at: a file on a server that is away would hang this thread.
-            if (open.getValue().startsWith("/dev/")) {
-                Map<String, Object> node = Files.readAttributes(owner.link(open.getKey()), "unix:mode,rdev");
-                if (node.get("mode") instanceof Integer mode
-                        && (mode & FILE_TYPE) == BLOCK_DEVICE
-                        && node.get("rdev") instanceof Long device) {
-                    long major = (device >> 8) & 0xfff;
-                    long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
-                    devices.add(Path.of("/sys/dev/block/" + major + ":" + minor));
+        /** As {@link #devices}, for a process that will be killed. */
+        public List<Path> blockDevices() throws IOException {
+            List<Path> devices = new ArrayList<>();
+            for (Map.Entry<Integer, String> open : targets.entrySet()) {
+                // Nothing else is looked at: a file on a server that is away would hang this thread.
+                if (open.getValue().startsWith("/dev/")) {
+                    Map<String, Object> node = Files.readAttributes(owner.link(open.getKey()), "unix:mode,rdev");
+                    if (node.get("mode") instanceof Integer mode
+                            && (mode & FILE_TYPE) == BLOCK_DEVICE
+                            && node.get("rdev") instanceof Long device) {
+                        long major = (device >> 8) & 0xfff;
+                        long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
+                        devices.add(Path.of("/sys/dev/block/" + major + ":" + minor));
+                    }
                 }
             }
+            return devices;
         }
-        return devices;
-    }
 
-    /** The paths that it has open for writing, by descriptor. It asks no server. */
-    public Map<Integer, String> writtenFiles() throws IOException {
-        Map<Integer, String> files = new HashMap<>();
-        for (Map.Entry<Integer, String> open : targets.entrySet()) {
-            // The link's own permissions are the descriptor's mode.
-            if (open.getValue().startsWith("/")
-                    && Files.getPosixFilePermissions(owner.link(open.getKey()), LinkOption.NOFOLLOW_LINKS)
-                            .contains(PosixFilePermission.OWNER_WRITE)) {
-                files.put(open.getKey(), open.getValue());
+        /** The paths that it has open for writing, by descriptor. It asks no server. */
+        public Map<Integer, String> writtenFiles() throws IOException {
+            Map<Integer, String> files = new HashMap<>();
+            for (Map.Entry<Integer, String> open : targets.entrySet()) {
+                // The link's own permissions are the descriptor's mode.
+                if (open.getValue().startsWith("/")
+                        && Files.getPosixFilePermissions(owner.link(open.getKey()), LinkOption.NOFOLLOW_LINKS)
+                                .contains(PosixFilePermission.OWNER_WRITE)) {
+                    files.put(open.getKey(), open.getValue());
+                }
             }
+            return files;
         }
-        return files;
-    }
     }
 
     /**

@@ -68,7 +68,10 @@ public record Mount(String point, String type, List<String> options) {
     public static List<Mount> parse(String mountinfo) {
         return LINE.matcher(mountinfo)
                 .results()
-                .map(line -> new Mount(unescaped(line.group(1)), line.group(2), List.of(line.group(3).split(",", -1))))
+                .map(line -> new Mount(
+                        unescaped(line.group(1)),
+                        line.group(2),
+                        List.of(line.group(3).split(",", -1))))
                 .toList();
     }
 

@@ -1,13 +1,13 @@
 package io.holdfast.agent.system;
 
-import java.util.function.Consumer;
-import java.time.Duration;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Keeps a full or busy host from making this process late. Both need privileges that a container may lack. */
 public final class RealTime {

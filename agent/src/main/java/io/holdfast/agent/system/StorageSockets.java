@@ -1,9 +1,5 @@
 package io.holdfast.agent.system;
 
-import java.util.regex.Pattern;
-import java.util.HexFormat;
-import java.util.HashSet;
-import java.util.Collection;
 import io.holdfast.protocol.agent.ProcessId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,11 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Asks the kernel what it still holds of a process's TCP connections to its storage (docs/decisions/parking.md). A

@@ -45,7 +45,11 @@ final class GuestShutdowns {
         }
         parts.changed().run();
         parts.localRuns().turns().tracker().shutsDown(mine.get().before());
-        requests.repeat(mine.get().before().uuid(), stop.getGraceMillis(), () -> find(key).isPresent() && counts(key, mine.get()), () -> parts.leases().frozen(key.vmId(), key.run()));
+        requests.repeat(
+                mine.get().before().uuid(),
+                stop.getGraceMillis(),
+                () -> find(key).isPresent() && counts(key, mine.get()),
+                () -> parts.leases().frozen(key.vmId(), key.run()));
         return finish(key, mine.get());
     }
 

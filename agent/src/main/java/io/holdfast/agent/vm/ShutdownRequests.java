@@ -45,7 +45,8 @@ final class ShutdownRequests {
      *
      * @param frozen its QEMU is frozen now, so a request would hang
      */
-    void repeat(String uuid, long graceMillis, BooleanSupplier awaited, BooleanSupplier frozen) throws InterruptedException {
+    void repeat(String uuid, long graceMillis, BooleanSupplier awaited, BooleanSupplier frozen)
+            throws InterruptedException {
         sendOrLog(uuid);
         long askedNanos = System.nanoTime();
         long deadlineNanos = askedNanos + graceMillis * 1_000_000L;

@@ -45,6 +45,7 @@ class ResticTest {
 
     @Test
     void aLineThatIsCutOffStaysAsItIs() {
-        assertThat(Restic.inWords("{\"message_type\":\"exit_error\",\"mess")).isEqualTo("{\"message_type\":\"exit_error\",\"mess");
+        assertThat(Restic.inWords("{\"message_type\":\"exit_error\",\"mess"))
+                .isEqualTo("{\"message_type\":\"exit_error\",\"mess");
     }
 }

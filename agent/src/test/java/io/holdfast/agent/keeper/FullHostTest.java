@@ -134,7 +134,11 @@ class FullHostTest {
         Path reads = directory.resolve("reads.jfr");
         long passes;
         try (Recording recording = new Recording()) {
-            recording.enable("jdk.FileRead").withoutThreshold().withoutStackTrace().with("throttle", "off");
+            recording
+                    .enable("jdk.FileRead")
+                    .withoutThreshold()
+                    .withoutStackTrace()
+                    .with("throttle", "off");
             recording.start();
             passes = keeper.passes();
             ahead.addAndGet(LOSS_MILLIS * 1_000_000L);
@@ -158,7 +162,8 @@ class FullHostTest {
                 .count();
         assertThat(tables).as("reads of the table of connections").isLessThanOrEqualTo(passes);
 
-        LeaseGeneration.Builder wake = LeaseGeneration.newBuilder().setDatastoreId("d1").setGeneration(2);
+        LeaseGeneration.Builder wake =
+                LeaseGeneration.newBuilder().setDatastoreId("d1").setGeneration(2);
         AgentStatus.Builder waking = agent(datastore);
         runs.forEach(run -> waking.addRuns(run.toBuilder().addWake(wake)));
         board.post(waking);

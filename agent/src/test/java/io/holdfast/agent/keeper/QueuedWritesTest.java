@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
-import java.util.ArrayList;
-import java.util.List;
-import java.io.UncheckedIOException;
 import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class QueuedWritesTest {
@@ -35,8 +35,10 @@ class QueuedWritesTest {
     @Test
     void runsThatAreAskedAboutTogetherCostOneFlush() {
         AtomicInteger flushes = new AtomicInteger();
-        QueuedWrites writes = new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), flushes::incrementAndGet);
-        List<GuardedRun> runs = new ArrayList<>(IntStream.rangeClosed(1, 200).mapToObj(QueuedWritesTest::run).toList());
+        QueuedWrites writes =
+                new QueuedWrites(Welcome::getDefaultInstance, new StorageSockets(), flushes::incrementAndGet);
+        List<GuardedRun> runs = new ArrayList<>(
+                IntStream.rangeClosed(1, 200).mapToObj(QueuedWritesTest::run).toList());
 
         await().until(() -> runs.removeAll(writes.ended(runs, QueuedWritesTest::rethrow)) && runs.isEmpty());
 

@@ -125,7 +125,8 @@ class NetworkLayoutTest {
         assertThat(NetworkFiles.read(folder, ADAPTERS::name)).contains(config);
         assertThat(folder.resolve("50-holdfast-storage.network")).content().contains("ConfigureWithoutCarrier=yes");
         for (var file : NetworkFiles.of(config, ADAPTERS::identity).entrySet()) {
-            assertThat(settings(Files.readString(folder.resolve(file.getKey())))).isEqualTo(settings(file.getValue()));
+            assertThat(settings(Files.readString(folder.resolve(file.getKey()))))
+                    .isEqualTo(settings(file.getValue()));
         }
     }
 

@@ -28,12 +28,17 @@ class ReleasedNetworkFilesTest {
 
         assertThat(config.getGateway()).isEqualTo("10.77.1.254");
         assertThat(config.getNetworksList())
-                .extracting(HostNetworkConfig::getRole, HostNetworkConfig::getAdaptersList, HostNetworkConfig::getAddress, HostNetworkConfig::getMtu)
+                .extracting(
+                        HostNetworkConfig::getRole,
+                        HostNetworkConfig::getAdaptersList,
+                        HostNetworkConfig::getAddress,
+                        HostNetworkConfig::getMtu)
                 .containsExactly(
                         tuple(Role.MANAGEMENT, List.of("m0"), "10.77.1.12/24", 1500),
                         tuple(Role.STORAGE, List.of("s0"), "10.77.2.12/24", 1500),
                         tuple(Role.GUEST, List.of("b0"), "", 1500));
         // A change replaces files by their names, so one with another name would stay in force.
-        assertThat(NetworkFiles.of(config, UnaryOperator.identity()).keySet()).containsExactlyElementsOf(Cards.names(folder));
+        assertThat(NetworkFiles.of(config, UnaryOperator.identity()).keySet())
+                .containsExactlyElementsOf(Cards.names(folder));
     }
 }

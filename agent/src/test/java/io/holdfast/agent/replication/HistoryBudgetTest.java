@@ -43,12 +43,15 @@ class HistoryBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"5, 5, 22", "5, 100, 14", "15, 15, 5", "15, 100, 4", "25, 25, 3"})
-    void aSteadyWriterLosesNoNewPointAndKeepsOldOnes(int percentPerHour, int ringPercent, int hours) throws IOException {
+    void aSteadyWriterLosesNoNewPointAndKeepsOldOnes(int percentPerHour, int ringPercent, int hours)
+            throws IOException {
         for (int hour = 1; hour <= 72; hour++) {
             assertThat(guest.run(HOUR, 15, percentPerHour * PERCENT / 4, ringPercent * PERCENT))
                     .as("refused points in hour %d, with %s", hour, guest.points())
                     .isZero();
-            assertThat(reach()).as("in hour %d, with %s", hour, guest.points()).isBetween(Math.min(hour, hours) * HOUR, 26 * HOUR);
+            assertThat(reach())
+                    .as("in hour %d, with %s", hour, guest.points())
+                    .isBetween(Math.min(hour, hours) * HOUR, 26 * HOUR);
         }
 
         assertThat(guest.replica.history().getSizeBytes()).isLessThanOrEqualTo(guest.order.getHistoryBudgetBytes());
@@ -84,19 +87,22 @@ class HistoryBudgetTest {
     @CsvSource({"1, 10", "5, 5", "15, 2", "30, 100"})
     void aFloodCostsAQuietVmNoPoint(int stepMinutes, int percent) throws IOException {
         guest.run(2 * DAY, 15, 1, GRAINS);
-        List<Integer> hourly = guest.points().stream().filter(minute -> minute % HOUR == 0).toList();
+        List<Integer> hourly =
+                guest.points().stream().filter(minute -> minute % HOUR == 0).toList();
 
         int arrived = 14 * HOUR / stepMinutes - guest.run(14 * HOUR, stepMinutes, percent * PERCENT, GRAINS);
 
         assertThat(guest.refusal).contains("takes no more");
         // Each hour in which points arrive ends the time of an hourly one.
-        assertThat(guest.points()).containsAll(hourly.subList(Math.ceilDiv(arrived * stepMinutes, HOUR), hourly.size()));
+        assertThat(guest.points())
+                .containsAll(hourly.subList(Math.ceilDiv(arrived * stepMinutes, HOUR), hourly.size()));
         assertStartsFrom(2 * DAY);
     }
 
     @ParameterizedTest
     @CsvSource({"5, 1, 2", "5, 5, 3", "5, 15, 10", "20, 2, 3", "100, 5, 4", "100, 1, 2", "100, 15, 10", "100, 15, 100"})
-    void aFloodCannotPushOutOrWaitOutTheLastCleanPointsOfABusyVm(int ringPercent, int stepMinutes, int percent) throws IOException {
+    void aFloodCannotPushOutOrWaitOutTheLastCleanPointsOfABusyVm(int ringPercent, int stepMinutes, int percent)
+            throws IOException {
         steadily(2 * DAY, ringPercent);
 
         guest.run(4 * HOUR, stepMinutes, percent * PERCENT, GRAINS);
@@ -141,7 +147,10 @@ class HistoryBudgetTest {
     @Test
     void aNamedPointIsNeverThinned() throws IOException {
         steadily(3 * HOUR, 20);
-        guest.replica.keep(guest.order.clone().setEdit(PointEdit.newBuilder().setName("patch")).build());
+        guest.replica.keep(guest.order
+                .clone()
+                .setEdit(PointEdit.newBuilder().setName("patch"))
+                .build());
 
         assertThat(steadily(3 * DAY, 20)).isZero();
 
@@ -153,7 +162,8 @@ class HistoryBudgetTest {
     void dailyPointsDoNotMakeASteadyLoadLookLikeAFlood(int percent) throws IOException {
         guest.order.setKeepDays(14);
 
-        assertThat(guest.run(6 * DAY, 30, percent * PERCENT / 2, percent * PERCENT)).isZero();
+        assertThat(guest.run(6 * DAY, 30, percent * PERCENT / 2, percent * PERCENT))
+                .isZero();
     }
 
     @Test

@@ -37,12 +37,15 @@ class ReleasedStreamTest {
     @MethodSource("streams")
     void eachMessageMeansWhatItMeant(Path archive) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(archive.resolveSibling("hosts-heard.tsv.gz")))) {
-            List<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+            List<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             assertThat(lines).hasSizeGreaterThan(10);
             for (String line : lines) {
                 String[] recorded = line.split("\t", -1);
                 byte[] bytes = Base64.getDecoder().decode(recorded[1]);
-                Message now = recorded[0].equals("ToReplica") ? ToReplica.parseFrom(bytes) : FromReplica.parseFrom(bytes);
+                Message now =
+                        recorded[0].equals("ToReplica") ? ToReplica.parseFrom(bytes) : FromReplica.parseFrom(bytes);
 
                 assertThat(now.toString().strip().replaceAll("\n *", " ")).isEqualTo(recorded[2]);
             }
@@ -59,14 +62,17 @@ class ReleasedStreamTest {
         disks.names.put("disk0", "ledger-disk0");
         TestAuthority keys = new TestAuthority(folder, "127.0.0.1", "site");
         List<SiteLink> links = List.of(keys.link("manager", "agent"));
-        try (Replica replica = new Replica(disks, ReplicaWork.newBuilder().setHome(1).build(), TestClocks.steady(() -> 1));
+        try (Replica replica =
+                        new Replica(disks, ReplicaWork.newBuilder().setHome(1).build(), TestClocks.steady(() -> 1));
                 ReplicaPort port = new ReplicaPort("127.0.0.1:0", () -> links, (line, _) -> receive(line, replica));
-                Stream<Path> files = Files.list(Releases.unpack(archive, Files.createDirectory(folder.resolve("streams"))))) {
+                Stream<Path> files =
+                        Files.list(Releases.unpack(archive, Files.createDirectory(folder.resolve("streams"))))) {
             for (Path stream : files.sorted().toList()) {
                 try (SiteLine line = SiteLine.unconnected();
                         Arena arena = Arena.ofConfined()) {
                     line.dial("127.0.0.1:" + port.port(), keys.link("agent", "manager"));
-                    line.sendPaced(arena.allocateFrom(ValueLayout.JAVA_BYTE, Files.readAllBytes(stream)), new Bandwidth());
+                    line.sendPaced(
+                            arena.allocateFrom(ValueLayout.JAVA_BYTE, Files.readAllBytes(stream)), new Bandwidth());
                     line.ask(ToReplica.newBuilder());
                 }
             }
@@ -78,7 +84,9 @@ class ReleasedStreamTest {
         Arrays.fill(expected, Batch.BLOCK, 2 * Batch.BLOCK, (byte) 34);
         ByteBuffer found = ByteBuffer.allocate(expected.length);
         disks.device("disk0").read(found, 0);
-        assertThat(Arrays.mismatch(found.array(), expected)).as("the first wrong byte").isEqualTo(-1);
+        assertThat(Arrays.mismatch(found.array(), expected))
+                .as("the first wrong byte")
+                .isEqualTo(-1);
     }
 
     /** Answers only the empty message with which the test ends a stream. */

@@ -334,8 +334,9 @@ class ReplicaTest {
                 .setSettle(true)
                 .setPoint(wanted)
                 .build();
-        List<String> words =
-                List.of(new Replica(disks, work, TestClocks.steady(() -> now)).settle(work).split(" "));
+        List<String> words = List.of(new Replica(disks, work, TestClocks.steady(() -> now))
+                .settle(work)
+                .split(" "));
         int point = Integer.parseInt(words.get(1));
         fellBack = words.contains("fell-back");
         for (String disk : disks.names.keySet()) {

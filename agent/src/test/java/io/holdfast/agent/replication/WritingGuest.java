@@ -108,10 +108,14 @@ final class WritingGuest {
     boolean send() throws IOException {
         try (Batch batch = new Batch()) {
             replica.offered(Offer.newBuilder().setHome(2).setRun(5).build());
-            replica.open(Opening.newBuilder().addAllDisks(STATES).setDirect(sent.isEmpty()).build());
+            replica.open(Opening.newBuilder()
+                    .addAllDisks(STATES)
+                    .setDirect(sent.isEmpty())
+                    .build());
             for (int grain : unsent) {
                 batch.clear();
-                batch.add(new Batch.Entry(0, (long) grain * PAGE, PAGE, MemoryDisks.page(1).putInt(0, disk[grain])));
+                batch.add(new Batch.Entry(
+                        0, (long) grain * PAGE, PAGE, MemoryDisks.page(1).putInt(0, disk[grain])));
                 replica.take(batch);
             }
             replica.commit(PointMade.newBuilder()

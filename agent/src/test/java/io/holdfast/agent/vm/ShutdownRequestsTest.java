@@ -49,12 +49,16 @@ class ShutdownRequestsTest {
     void asksAgainUntilAGuestThatBootsHearsIt() throws InterruptedException {
         guestAgent = Heartbeat.Answer.CANNOT_BE_ASKED;
 
-        requests.repeat("guest", 30_000, () -> {
-            if (heard.size() == 2) {
-                guestAgent = Heartbeat.Answer.ANSWERED;
-            }
-            return !heard.contains(AGENT);
-        }, () -> false);
+        requests.repeat(
+                "guest",
+                30_000,
+                () -> {
+                    if (heard.size() == 2) {
+                        guestAgent = Heartbeat.Answer.ANSWERED;
+                    }
+                    return !heard.contains(AGENT);
+                },
+                () -> false);
 
         assertThat(heard).containsExactly(BUTTON, BUTTON, BUTTON, AGENT);
     }

@@ -28,7 +28,11 @@ final class DatastorePlace {
     @Option(names = "--thick", description = "With --san: each disk and snapshot takes its whole size at once")
     boolean thick;
 
-    @Option(names = "--reservations", negatable = true, description = "With --san: lock a failed host out by a SCSI-3 reservation. Default: where the array passes a trial")
+    @Option(
+            names = "--reservations",
+            negatable = true,
+            description =
+                    "With --san: lock a failed host out by a SCSI-3 reservation. Default: where the array passes a trial")
     @Nullable
     Boolean reservations;
 

@@ -292,8 +292,10 @@ public final class VmCommands implements Runnable {
         if (kill && noKill) {
             throw root.wrong("--kill and --no-kill contradict each other: leave one out");
         }
-        Api.StopVmRequest body =
-                new Api.StopVmRequest().force(force).kill(kill || noKill ? kill : null).graceMillis(graceMillis);
+        Api.StopVmRequest body = new Api.StopVmRequest()
+                .force(force)
+                .kill(kill || noKill ? kill : null)
+                .graceMillis(graceMillis);
         Session session = root.session();
         return EachVm.of(root, session, names, name -> {
             String answer = session.api().post(ApiClient.path("vms", name) + "/actions/stop", body.json());

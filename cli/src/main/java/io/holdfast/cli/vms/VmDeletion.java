@@ -6,8 +6,8 @@ import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.command.Session;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine.Option;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /** {@code holdfast vm delete}. */
 final class VmDeletion {
@@ -25,7 +25,9 @@ final class VmDeletion {
 
     void delete(Session session, String name) {
         if (!disks) {
-            session.api().delete(ApiClient.path("vms", name) + (keepFirmware == null ? "" : "?keepFirmware=" + keepFirmware));
+            session.api()
+                    .delete(ApiClient.path("vms", name)
+                            + (keepFirmware == null ? "" : "?keepFirmware=" + keepFirmware));
             session.removed("vm.deleted", name);
             return;
         }

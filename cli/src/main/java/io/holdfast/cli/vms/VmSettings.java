@@ -84,7 +84,8 @@ final class VmSettings {
             names = "--may-power-off",
             paramLabel = "true|false",
             arity = "1",
-            description = "Cut its power if a shutdown outlasts the grace; let work on its host stop it if migrations fail")
+            description =
+                    "Cut its power if a shutdown outlasts the grace; let work on its host stop it if migrations fail")
     @Nullable
     Boolean mayPowerOff;
 

@@ -46,9 +46,10 @@ final class PowerOperations {
     /** Its volumes stay. */
     static Attempt delete(TestVm vm) {
         String volume = vm.dataVolume().id();
-        return Attempt.of(vm.requests.begin("DELETE", vm.path() + "?keepFirmware=false", null)).proof(() -> {
-            WalkFailure.require(vm.requests.find(vm.path(), Api.Vm::new).isEmpty(), "stillListed");
-            CopyOperations.requireData(vm, volume, vm.content);
-        });
+        return Attempt.of(vm.requests.begin("DELETE", vm.path() + "?keepFirmware=false", null))
+                .proof(() -> {
+                    WalkFailure.require(vm.requests.find(vm.path(), Api.Vm::new).isEmpty(), "stillListed");
+                    CopyOperations.requireData(vm, volume, vm.content);
+                });
     }
 }

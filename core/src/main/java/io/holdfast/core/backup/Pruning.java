@@ -53,10 +53,14 @@ public record Pruning(Collection<BackupPolicy> policies, Set<String> living, Set
      * @param deletedMillis when a person has deleted each VM, by its id. Any other keeps its backups
      * @param own this site has made it. Another site's VM is not among the living, although it exists
      */
-    public List<Backup> expiredOfDeleted(List<Backup> all, Map<String, Long> deletedMillis, Predicate<Backup> own, long nowMillis) {
+    public List<Backup> expiredOfDeleted(
+            List<Backup> all, Map<String, Long> deletedMillis, Predicate<Backup> own, long nowMillis) {
         Map<String, Long> latest = all.stream()
                 .filter(backup -> deletedMillis.containsKey(backup.vmId()))
-                .collect(Collectors.toMap(Backup::vmId, backup -> Math.max(backup.takenMillis(), deletedMillis.getOrDefault(backup.vmId(), nowMillis)), Math::max));
+                .collect(Collectors.toMap(
+                        Backup::vmId,
+                        backup -> Math.max(backup.takenMillis(), deletedMillis.getOrDefault(backup.vmId(), nowMillis)),
+                        Math::max));
         return all.stream()
                 .filter(backup -> !living.contains(backup.vmId()) && !needed.contains(backup.id()) && own.test(backup))
                 .filter(backup -> policies.stream()

@@ -293,7 +293,27 @@ public record HostFacts(
 
     /** With another pause of its paths. */
     public HostFacts withPathPause(int millis) {
-        return new HostFacts(host, bootId, cpuCores, memoryBytes, accelerator, agentVersion, watchdogArmed, watchdogTimeoutMillis, machine, lockOuts, formerLease, slotKey, granted, graced, gracedOn, cpu, cpuOfThisBoot, power, architecture, millis);
+        return new HostFacts(
+                host,
+                bootId,
+                cpuCores,
+                memoryBytes,
+                accelerator,
+                agentVersion,
+                watchdogArmed,
+                watchdogTimeoutMillis,
+                machine,
+                lockOuts,
+                formerLease,
+                slotKey,
+                granted,
+                graced,
+                gracedOn,
+                cpu,
+                cpuOfThisBoot,
+                power,
+                architecture,
+                millis);
     }
 
     public boolean is(Architecture wanted) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the times in which bonds, paths and pools get over a fault with the times that HA gives them. Only what is
- * wrong or slow gets a line. A pause as long as its limit is too long: the last renewal was a little earlier than the fault.
+ * wrong or slow gets a line. A pause as long as its limit is too long: the last renewal was a little earlier than the
+ * fault.
  */
 public final class PatienceCheck {
     private static final int LEASES_PER_CEPH_OBJECT = 16;

@@ -99,10 +99,12 @@ class PruningTest {
                 backup(7, "restored", "nightly", true),
                 backup(8, "lost", "nightly", true),
                 backup(9, "long-off", "nightly", true));
-        Map<String, Long> deleted = Map.of("gone", 9L, "a", 9L, "foreign", 9L, "lately", 9L, "restored", 9L, "long-off", 20 * day);
+        Map<String, Long> deleted =
+                Map.of("gone", 9L, "a", 9L, "foreign", 9L, "lately", 9L, "restored", 9L, "long-off", 20 * day);
         Predicate<Pruning.Backup> own = backup -> !backup.vmId().equals("foreign");
 
-        assertThat(new Pruning(List.of(monthly), Set.of("a"), Set.of("restored7")).expiredOfDeleted(all, deleted, own, 40 * day))
+        assertThat(new Pruning(List.of(monthly), Set.of("a"), Set.of("restored7"))
+                        .expiredOfDeleted(all, deleted, own, 40 * day))
                 .extracting(Pruning.Backup::id)
                 .containsExactly("gone1");
         assertThat(new Pruning(List.of(LAST_TWO), Set.of(), Set.of()).expiredOfDeleted(all, deleted, own, 9999 * day))

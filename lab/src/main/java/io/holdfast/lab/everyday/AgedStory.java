@@ -139,7 +139,13 @@ public final class AgedStory {
             with sqlite3.connect(sys.argv[1], timeout=30) as database:
                 database.executemany("insert into access_records values ('deleted-vm', ?, ?)", rows)
             """;
-        Shell.feed(rows, List.of("python3", "-c", script, site.lab.paths().manager().resolve("state/holdfast.db").toString()));
+        Shell.feed(
+                rows,
+                List.of(
+                        "python3",
+                        "-c",
+                        script,
+                        site.lab.paths().manager().resolve("state/holdfast.db").toString()));
     }
 
     private String failOver() {

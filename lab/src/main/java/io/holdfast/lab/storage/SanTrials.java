@@ -2,7 +2,6 @@ package io.holdfast.lab.storage;
 
 import static io.holdfast.lab.system.LabException.require;
 
-import io.holdfast.lab.system.Waiting;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
@@ -17,6 +16,7 @@ import io.holdfast.lab.machines.StorageServer;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.Seed;
 import io.holdfast.lab.system.Shell;
+import io.holdfast.lab.system.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -49,7 +49,9 @@ public record DeletedVms(BackupRecords records) {
     }
 
     void forget(Repository repository, Collection<String> vmIds) {
-        records.storeRows(vmIds.stream().map(id -> KIND.row(prefix(repository) + id, null)).toList());
+        records.storeRows(vmIds.stream()
+                .map(id -> KIND.row(prefix(repository) + id, null))
+                .toList());
     }
 
     private static String prefix(Repository repository) {

@@ -62,8 +62,8 @@ record ExpiredBackups(
     }
 
     /**
-     * Those of these VMs whose time is over. One that a recovery plan names is still wanted. The deletion is forgotten of
-     * one that is back, or has no backup left that could expire.
+     * Those of these VMs whose time is over. One that a recovery plan names is still wanted. The deletion is forgotten
+     * of one that is back, or has no backup left that could expire.
      */
     private List<String> due(Map<String, Long> deleted, int most) throws IOException, InterruptedException {
         Set<String> alive = Set.copyOf(living.get());
@@ -85,8 +85,8 @@ record ExpiredBackups(
             if (found.size() < most
                     && !planned.contains(Lineage.of(backup.getVmId()))
                     && policies.stream()
-                            .anyMatch(policy -> policy.name().equals(backup.getPolicy())
-                                    && policy.givesUp(deletedMillis, now))
+                            .anyMatch(policy ->
+                                    policy.name().equals(backup.getPolicy()) && policy.givesUp(deletedMillis, now))
                     && own.test(backup)) {
                 found.add(backup.getVmId());
             }
@@ -105,7 +105,8 @@ record ExpiredBackups(
         Set<String> own =
                 all.stream().filter(own()).map(BackupSignatures::reference).collect(Collectors.toSet());
         return pruning()
-                .expiredOfDeleted(judged(all), deleted, backup -> own.contains(backup.reference()), wallMillis.getAsLong())
+                .expiredOfDeleted(
+                        judged(all), deleted, backup -> own.contains(backup.reference()), wallMillis.getAsLong())
                 .stream()
                 .map(Pruning.Backup::reference);
     }

@@ -143,8 +143,7 @@ public final class CephWatch {
     private static Optional<PoolRules.Breach> awaitedHost(State state, Datastore datastore) {
         return OnlyCopies.of(state, datastore.id())
                 .filter(host -> !(state.health().get(host.id()) instanceof HostHealth health && health.reporting()))
-                .map(host ->
-                        new PoolRules.Breach(Message.ALARM_CEPH_OLD_DATA, List.of(datastore.name(), host.name())));
+                .map(host -> new PoolRules.Breach(Message.ALARM_CEPH_OLD_DATA, List.of(datastore.name(), host.name())));
     }
 
     private void tellCore(State state, DatastoreId id, CephStatus status) {

@@ -2,6 +2,7 @@ package io.holdfast.manager.clusters;
 
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.manager.tasks.AwaitedHosts;
 import io.holdfast.manager.tasks.Follower;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
@@ -10,7 +11,6 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
 import java.util.List;
 import java.util.function.LongSupplier;
-import io.holdfast.manager.tasks.AwaitedHosts;
 
 /** A cluster's shutdown, until no VM runs, and its start, until all run again. */
 record ClusterPowerTask(LongSupplier wallMillis) implements Follower {
@@ -24,7 +24,11 @@ record ClusterPowerTask(LongSupplier wallMillis) implements Follower {
         int all = ClusterPowerRoutes.vmsToStart(state);
         if (task.kind() == TaskKind.CLUSTER_START) {
             if (!awaited.isEmpty()) {
-                return AwaitedHosts.progress(task, wallMillis.getAsLong(), awaited.stream().map(Host::name).toList(), Progress::running);
+                return AwaitedHosts.progress(
+                        task,
+                        wallMillis.getAsLong(),
+                        awaited.stream().map(Host::name).toList(),
+                        Progress::running);
             }
             return all == 0 ? Progress.DONE : Progress.running(TaskText.VMS_TO_START.of(all));
         }

@@ -10,7 +10,6 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.manager.datastores.CephFields;
-import io.holdfast.manager.datastores.SanFields;
 import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;

@@ -4,9 +4,9 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
-import io.holdfast.manager.commit.Commits;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.work.Jobs;
 import io.holdfast.manager.work.Workers;
@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Gives reservations to each SAN in use whose array passes the trial. Guests run on: the hosts reserve the LUN only when
- * all of them have registered their paths (docs/decisions/san.md).
+ * Gives reservations to each SAN in use whose array passes the trial. Guests run on: the hosts reserve the LUN only
+ * when all of them have registered their paths (docs/decisions/san.md).
  */
 record ReservationTrials(Clusters clusters, HostCalls calls) {
     private static final Duration PERIOD = Duration.ofMinutes(1);

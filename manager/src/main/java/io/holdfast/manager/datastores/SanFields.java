@@ -1,19 +1,17 @@
 package io.holdfast.manager.datastores;
 
-import io.holdfast.protocol.agent.LunPath;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
-import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LunRules;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
-import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.AgentReports;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.LunPath;
 import io.holdfast.protocol.agent.LunStatus;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +21,8 @@ public final class SanFields {
     private SanFields() {}
 
     static Datastore.Location.San read(Fields fields) {
-        var san = new Datastore.Location.San(fields.text("wwid"), fields.flag("thin", true), fields.flag("reservations", true));
+        var san = new Datastore.Location.San(
+                fields.text("wwid"), fields.flag("thin", true), fields.flag("reservations", true));
         fields.end();
         refuse(LunRules.malformed(san));
         return san;
@@ -32,8 +31,7 @@ public final class SanFields {
     /** The datastore, with its lock-out driver if the request asks for reservations. */
     static Datastore withDriver(Datastore datastore, Fields request) {
         Fields san = request.object("san");
-        return san != null && san.flag("reservations", false)
-                ? datastore.withReservations() : datastore;
+        return san != null && san.flag("reservations", false) ? datastore.withReservations() : datastore;
     }
 
     /** Refuses a SAN that breaks one of the {@link LunRules} on some host. Other kinds pass. */

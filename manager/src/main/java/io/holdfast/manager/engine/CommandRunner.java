@@ -152,7 +152,8 @@ public final class CommandRunner {
             work = out ? ceph.lockOut(state, host, datastore) : ceph.letIn(state, host, datastore);
         }
         boolean done = work instanceof HostCalls.Work.Done;
-        boolean drained = work instanceof HostCalls.Work.Done answer && answer.result().getDrained();
+        boolean drained =
+                work instanceof HostCalls.Work.Done answer && answer.result().getDrained();
         String detail = CephRequests.detail(work);
         LOG.info(
                 "{} of {} on {} {}: {}",

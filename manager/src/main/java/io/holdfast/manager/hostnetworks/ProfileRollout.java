@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.HostWork;
+import io.holdfast.core.movement.Move;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.ceph.CephWatch;
 import io.holdfast.manager.commit.Commits;
@@ -43,7 +44,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import io.holdfast.core.movement.Move;
 
 /**
  * Brings a profile to one emptied host at a time. The first failure stops it. Each step begins with what is stored and
@@ -221,7 +221,8 @@ final class ProfileRollout implements Follower {
             movesAwaitedSinceNanos.remove(cluster);
             return true;
         }
-        boolean due = !state.moves().isEmpty() || state.hostWork().values().stream().anyMatch(HostWork::back);
+        boolean due =
+                !state.moves().isEmpty() || state.hostWork().values().stream().anyMatch(HostWork::back);
         if (due && nanos - movesAwaitedSinceNanos.computeIfAbsent(cluster, _ -> nanos) < MOVES_BEGIN.toNanos()) {
             return true;
         }

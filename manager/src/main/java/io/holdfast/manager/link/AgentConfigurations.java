@@ -1,16 +1,16 @@
 package io.holdfast.manager.link;
 
-import io.holdfast.core.decision.placement.LeaseInForce;
-import io.holdfast.core.settings.LeaseProfile;
 import com.google.protobuf.ByteString;
 import io.holdfast.core.Change;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.healing.Roster;
 import io.holdfast.core.inventory.Bmc;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.manager.pki.DatabaseAuthority;
 import io.holdfast.manager.store.SecretBox;
 import io.holdfast.protocol.agent.Arbiter;

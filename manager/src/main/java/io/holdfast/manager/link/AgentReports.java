@@ -238,7 +238,7 @@ public final class AgentReports {
                     case LATE_WRITES_NONE -> LateWrites.NONE;
                     case LATE_WRITES_UNKNOWN, UNRECOGNIZED -> LateWrites.UNKNOWN;
                 },
- lease.getPathPauseMillis());
+                lease.getPathPauseMillis());
     }
 
     private static NfsMount mount(io.holdfast.protocol.agent.NfsMount mount) {

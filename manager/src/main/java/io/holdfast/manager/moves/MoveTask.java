@@ -1,5 +1,6 @@
 package io.holdfast.manager.moves;
 
+import io.holdfast.core.Alarm;
 import io.holdfast.core.State;
 import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.inventory.Host;
@@ -26,7 +27,6 @@ import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.VmView;
 import java.util.Objects;
-import io.holdfast.core.Alarm;
 
 /** A live or cold move, until the VM runs on its target. The reference is the target. */
 public final class MoveTask implements Follower {

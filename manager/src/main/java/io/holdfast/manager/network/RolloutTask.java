@@ -5,6 +5,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.inventory.DistributedSwitch;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.manager.problem.Words;
+import io.holdfast.manager.tasks.AwaitedHosts;
 import io.holdfast.manager.tasks.Follower;
 import io.holdfast.manager.tasks.NewTask;
 import io.holdfast.manager.tasks.Progress;
@@ -14,9 +15,8 @@ import io.holdfast.manager.tasks.TaskText;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import io.holdfast.manager.tasks.AwaitedHosts;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** A change of a switch, until every host has it. The references are the revision, and whether it is a removal. */
 record RolloutTask(SwitchSights sights, LongSupplier wallMillis) implements Follower {

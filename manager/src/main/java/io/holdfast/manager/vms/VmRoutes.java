@@ -40,13 +40,13 @@ import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.volumes.VolumeWorks;
 import io.javalin.http.Context;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import java.util.Objects;
-import java.util.Collection;
 
 /** Virtual machines. */
 public final class VmRoutes {
@@ -267,7 +267,8 @@ public final class VmRoutes {
             throw ProblemException.about("disks", InventoryProblem.FOLDER_LEAVES_DISKS, vm.name());
         }
         boolean keepsFirmware = Objects.requireNonNullElseGet(
-                Page.flag(context, "keepFirmware"), () -> leavesDiskOfTpm(found.loop().state(), vm, withDisks));
+                Page.flag(context, "keepFirmware"),
+                () -> leavesDiskOfTpm(found.loop().state(), vm, withDisks));
         if (keepsFirmware) {
             works.firmware().keep(context, found.loop(), vm);
         }

@@ -61,10 +61,13 @@ public final class PlayedKeyServer implements AutoCloseable {
     }
 
     /** Stands in for the PyKMIP of {@code compatibility/setup.sh}, with its certificate, its keys and their numbers. */
-    public static PlayedKeyServer recorded(Path folder, String credential) throws IOException, GeneralSecurityException {
+    public static PlayedKeyServer recorded(Path folder, String credential)
+            throws IOException, GeneralSecurityException {
         PlayedKeyServer server = new PlayedKeyServer(
                 folder,
-                PemKeyStore.of(Files.readString(folder.resolve("server.crt")), Files.readString(folder.resolve("server.key"))));
+                PemKeyStore.of(
+                        Files.readString(folder.resolve("server.crt")),
+                        Files.readString(folder.resolve("server.key"))));
         server.credential = credential;
         // PyKMIP counts from 1.
         server.keys.add(Wrapping.random());
@@ -74,7 +77,8 @@ public final class PlayedKeyServer implements AutoCloseable {
     }
 
     /** Writes the client's files, and gives the server's certificate. */
-    private static KeyStore certify(Path folder, String name, InstantSource clock) throws IOException, GeneralSecurityException {
+    private static KeyStore certify(Path folder, String name, InstantSource clock)
+            throws IOException, GeneralSecurityException {
         Path pki = Files.createDirectories(folder).resolve("pki");
         CertificateAuthority authority = CertificateAuthority.openOrCreate(pki, InstantSource.system());
         IssuedCertificate own = CertificateAuthority.openOrCreate(pki, clock).issueForManager(List.of(name));

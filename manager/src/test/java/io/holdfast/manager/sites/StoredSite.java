@@ -45,7 +45,9 @@ public record StoredSite(Ledger ledger, SecretBox box) {
 
     /** The path by which 0.3.0 asks. */
     public String sealedQuestion() {
-        return path("question", seal("question", SiteQuestion.newBuilder().setNonce("1").build()));
+        return path(
+                "question",
+                seal("question", SiteQuestion.newBuilder().setNonce("1").build()));
     }
 
     private String path(String parameter, String value) {
@@ -60,12 +62,17 @@ public record StoredSite(Ledger ledger, SecretBox box) {
      */
     public SiteWord askInTls(SiteQuestion question, UnaryOperator<String> get) throws IOException {
         TlsKey own = peer().pairing().tlsKey(box);
-        SiteQuestion opening = SiteQuestion.newBuilder().setNonce(question.getNonce()).setTlsKey(own.pin()).build();
-        String session = "&session=" + word(get.apply(path("question", seal("question", opening)))).getTlsSession();
+        SiteQuestion opening = SiteQuestion.newBuilder()
+                .setNonce(question.getNonce())
+                .setTlsKey(own.pin())
+                .build();
+        String session = "&session="
+                + word(get.apply(path("question", seal("question", opening)))).getTlsSession();
         TlsSession tls = TlsSession.client(own, pin());
         byte[] _ = tls.read(Pairing.bytes(get.apply(path("tls", Pairing.text(tls.records())) + session)));
         tls.write(question.toByteArray());
-        return SiteWord.parseFrom(tls.read(Pairing.bytes(get.apply(path("tls", Pairing.text(tls.records())) + session))));
+        return SiteWord.parseFrom(tls.read(
+                Pairing.bytes(get.apply(path("tls", Pairing.text(tls.records())) + session))));
     }
 
     /** What 0.3.0 answers while it has no plans. */

@@ -26,7 +26,7 @@ public final class LateWritesLandFirst implements Invariant {
     private List<Held> heldOf(World world, SimProcess process) {
         List<Held> writes = held.computeIfAbsent(process.vm.id(), _ -> new ArrayList<>());
         writes.removeIf(write -> write.untilNanos() <= world.now()
- || world.storage(write.datastore()).drainedSince(write.sender().index, write.sentNanos()));
+                || world.storage(write.datastore()).drainedSince(write.sender().index, write.sentNanos()));
         return writes;
     }
 
@@ -55,7 +55,12 @@ public final class LateWritesLandFirst implements Invariant {
                                 .noneMatch(disk ->
                                         disk.shared() && disk.datastore().equals(id));
                 heldOf(world, process)
-                        .add(new Held(id, host, stoppable, world.now(), world.now() + 1_000_000L * datastore.inFlightMillis()));
+                        .add(new Held(
+                                id,
+                                host,
+                                stoppable,
+                                world.now(),
+                                world.now() + 1_000_000L * datastore.inFlightMillis()));
             }
         }
     }

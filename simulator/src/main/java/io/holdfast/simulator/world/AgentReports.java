@@ -95,7 +95,7 @@ final class AgentReports {
                     null,
                     0,
                     storage.locksOutAtStartOn(agent.host) ? LateWrites.REFUSED : LateWrites.UNKNOWN,
- 0));
+                    0));
         }
         return result;
     }

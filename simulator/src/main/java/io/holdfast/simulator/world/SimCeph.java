@@ -14,8 +14,8 @@ import java.util.TreeSet;
 /**
  * A Ceph whose monitors and disks are on the first three hosts, or on two hosts with a witness. It pauses when one of
  * them goes off, until its peers have given it up, and it stands still without a majority. Of two hosts, one that was
- * away has old data until it has caught up, and serves nothing without the other. If its OSDs start while
- * the two do not reach each other, the pool stands still until they do.
+ * away has old data until it has caught up, and serves nothing without the other. If its OSDs start while the two do
+ * not reach each other, the pool stands still until they do.
  */
 public final class SimCeph {
     private static final int SERVERS = 3;
@@ -179,7 +179,8 @@ public final class SimCeph {
     }
 
     private void judge() {
-        boolean stands = small() ? diverged || (away(0) && away(1)) || (behind != NOBODY && away(1 - behind)) : lost.size() > 1;
+        boolean stands =
+                small() ? diverged || (away(0) && away(1)) || (behind != NOBODY && away(1 - behind)) : lost.size() > 1;
         if (stands != standing) {
             standing = stands;
             stall(stands);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -194,7 +195,8 @@ public final class SimStorage {
 
     /** Ceph always ends the writes that it has taken from a refused host. A SAN does so every second time. */
     private boolean drains(int host, OperationId order) {
-        return !world.start.datastores().get(id).reserved() || (order.counter() + host) % 2 == 0;
+        return !Objects.requireNonNull(world.start.datastores().get(id)).reserved()
+                || (order.counter() + host) % 2 == 0;
     }
 
     /** This order has ended the writes that the storage had taken from the host. */

@@ -71,7 +71,9 @@ public final class StorageControl {
         }
         boolean drained = obeyed && storage.drainedBy(host.index, command.operation());
         if (dead[storage.index] == 0) {
-            world.at(world.now() + OVER + delay(storage), () -> manager.learn(now -> answer(now, command, obeyed, drained)));
+            world.at(
+                    world.now() + OVER + delay(storage),
+                    () -> manager.learn(now -> answer(now, command, obeyed, drained)));
         }
     }
 

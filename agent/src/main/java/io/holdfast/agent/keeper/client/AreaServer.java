@@ -41,7 +41,8 @@ public final class AreaServer {
     public void serve(InputStream requests) throws IOException {
         send(AreaAnswer.newBuilder().setNumber(GREETING).build());
         while (AreaRequest.parseDelimitedFrom(requests) instanceof AreaRequest request) {
-            Connection connection = connections.computeIfAbsent(request.getConnection(), _ -> open(request.getOpening()));
+            Connection connection =
+                    connections.computeIfAbsent(request.getConnection(), _ -> open(request.getOpening()));
             connection.thread().execute(() -> send(answer(connection.area(), request)));
             if (request.getAction() == AreaAction.AREA_CLOSE) {
                 connections.remove(request.getConnection());
@@ -53,14 +54,16 @@ public final class AreaServer {
     private static Connection open(AreaOpening opening) {
         return new Connection(
                 Drivers.of(opening.getDatastore()).leaseArea(opening.getHostId(), Leases.times(opening.getProfile())),
-                Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("lease-area").factory()));
+                Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().daemon().name("lease-area").factory()));
     }
 
     private AreaAnswer answer(LeaseArea area, AreaRequest request) {
         AreaAnswer.Builder answer = AreaAnswer.newBuilder().setNumber(request.getNumber());
         try {
             switch (request.getAction()) {
-                case AREA_READ -> answer.setData(ByteString.copyFrom(area.read(request.getOffset(), request.getLength())));
+                case AREA_READ ->
+                    answer.setData(ByteString.copyFrom(area.read(request.getOffset(), request.getLength())));
                 case AREA_WRITE -> write(area, request, LeaseArea.Durability.ACKNOWLEDGED);
                 case AREA_WRITE_FLUSHED -> write(area, request, LeaseArea.Durability.FLUSHED);
                 case AREA_CLOSE -> area.close();
@@ -68,10 +71,12 @@ public final class AreaServer {
             }
             answer.setDone(true);
         } catch (IOException e) {
-            answer.setError(e.getMessage() == null ? e.toString() : e.getMessage()).setFull(e instanceof StorageFullException);
+            answer.setError(e.getMessage() == null ? e.toString() : e.getMessage())
+                    .setFull(e instanceof StorageFullException);
         } catch (RuntimeException | LinkageError e) {
             // A library that is missing says so in the cause.
-            answer.setError(String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
+            answer.setError(
+                    String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
         }
         return answer.build();
     }

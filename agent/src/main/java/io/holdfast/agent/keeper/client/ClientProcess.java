@@ -1,6 +1,5 @@
 package io.holdfast.agent.keeper.client;
 
-import java.io.UncheckedIOException;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.protocol.agent.AreaAnswer;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,11 @@ final class ClientProcess {
             started.destroy();
         }
         goneNanos = Optional.of(System.nanoTime());
-        LOG.info("{}: the storage client {}; exit code {}", datastoreId, end.get(), started == null ? "none" : started.exitValue());
+        LOG.info(
+                "{}: the storage client {}; exit code {}",
+                datastoreId,
+                end.get(),
+                started == null ? "none" : started.exitValue());
     }
 
     private void takeAnswers(Process from) throws IOException {

@@ -47,7 +47,8 @@ final class RemoteArea implements LeaseArea {
 
     @Override
     public byte[] read(long offset, int length) throws IOException {
-        AreaRequest.Builder request = request(AreaAction.AREA_READ).setOffset(offset).setLength(length);
+        AreaRequest.Builder request =
+                request(AreaAction.AREA_READ).setOffset(offset).setLength(length);
         ClientProcess process = client.process();
         Duration limit = client.lengthened(readLimit);
         awaitStart(process, limit);

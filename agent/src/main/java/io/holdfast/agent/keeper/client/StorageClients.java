@@ -1,17 +1,17 @@
 package io.holdfast.agent.keeper.client;
 
-import io.holdfast.protocol.lease.LeaseAreaLayout;
-import io.holdfast.agent.lease.Leases;
-import io.holdfast.protocol.agent.Welcome;
-import java.util.concurrent.CompletableFuture;
-import java.io.IOException;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.lease.LeaseAreas;
+import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.rule.LeaseTimes;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.lease.LeaseAreaLayout;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -31,8 +31,8 @@ public final class StorageClients implements LeaseAreas {
     }
 
     /**
-     * Starts the clients of these datastores, and has them load their libraries while the keeper itself still starts.
-     * A keeper that restarts has only seconds. Returns at once.
+     * Starts the clients of these datastores, and has them load their libraries while the keeper itself still starts. A
+     * keeper that restarts has only seconds. Returns at once.
      *
      * @param opened completes when the keeper has opened its lease areas; a client that it has not used then ends
      */

@@ -65,7 +65,9 @@ public record HistoryPoints(History history) {
     /** What the newest point has overwritten, with any points that were merged into the one before it. */
     long bytesOfLastPoint() {
         Long before = all().lowerKey(history.getNumber());
-        return before == null ? 0 : (pages(segmentsSince(before)) - pages(segmentsSince(history.getNumber()))) * Pages.BYTES;
+        return before == null
+                ? 0
+                : (pages(segmentsSince(before)) - pages(segmentsSince(history.getNumber()))) * Pages.BYTES;
     }
 
     private static long pages(List<History.Segment> segments) {
@@ -123,7 +125,8 @@ public record HistoryPoints(History history) {
         next.getSegmentsBuilderList().stream()
                 .filter(segment -> segment.getNumber() >= number && segment.getMadeWallMillis() != 0)
                 .forEach(segment -> segment.setMadeWallMillis(time.applyAsLong(segment.getMadeWallMillis())));
-        return next.setMadeWallMillis(time.applyAsLong(history.getMadeWallMillis())).build();
+        return next.setMadeWallMillis(time.applyAsLong(history.getMadeWallMillis()))
+                .build();
     }
 
     /** With this earlier point as its newest. The segments of the later ones then lead back to it. */

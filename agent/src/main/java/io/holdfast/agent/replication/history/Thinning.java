@@ -109,8 +109,13 @@ final class Thinning {
 
     private OptionalInt underUsualLoad(IntPredicate free, long recentMillis, long longestMillis) {
         IntPredicate recent = at -> millis(at, newest) <= recentMillis;
-        OptionalInt oldest = IntStream.range(0, newest).filter(free).limit(1).filter(at -> millis(at + 1, newest) >= LEAST_REACH_MILLIS).findFirst();
-        boolean recentOnesCrowd = IntStream.range(0, newest).filter(recent).anyMatch(at -> bytes(at, newest) > budgetBytes / 2);
+        OptionalInt oldest = IntStream.range(0, newest)
+                .filter(free)
+                .limit(1)
+                .filter(at -> millis(at + 1, newest) >= LEAST_REACH_MILLIS)
+                .findFirst();
+        boolean recentOnesCrowd =
+                IntStream.range(0, newest).filter(recent).anyMatch(at -> bytes(at, newest) > budgetBytes / 2);
         List<IntStream> inOrder = List.of(
                 oldest.stream().filter(at -> millis(at, newest) > longestMillis),
                 densest(free.and(recent).and(at -> recentOnesCrowd && !isHourly(at)), LARGE_GAP).stream(),
@@ -140,7 +145,8 @@ final class Thinning {
     }
 
     private OptionalInt lastBeforeFlood() {
-        OptionalInt found = IntStream.range(1, newest).filter(this::isFloodSince).max();
+        OptionalInt found =
+                IntStream.range(1, newest).filter(this::isFloodSince).max();
         if (found.isEmpty()) {
             return found;
         }
@@ -166,7 +172,9 @@ final class Thinning {
 
     /** A long gap counts as an hour: it tells which blocks were written, but not how often. */
     private long pastMillis(int before) {
-        return IntStream.range(0, before).mapToLong(at -> Math.min(HOUR, millis(at, at + 1))).sum();
+        return IntStream.range(0, before)
+                .mapToLong(at -> Math.min(HOUR, millis(at, at + 1)))
+                .sum();
     }
 
     /** Measures the history before this point in stretches of an hour or more. A shorter history is one stretch. */

@@ -252,11 +252,13 @@ public final class UndoLog implements AutoCloseable {
             return journal.record().getPoint();
         }
         List<History.Segment> since = points().segmentsSince(number);
-        ReplicaPoint point = Pages.segmentPage(journal.device(), since.getFirst().getHead()).getPoint();
+        ReplicaPoint point =
+                Pages.segmentPage(journal.device(), since.getFirst().getHead()).getPoint();
         // The page has the time from before any correction.
         long next = Objects.requireNonNull(points().all().higherEntry(number)).getValue();
         return point.toBuilder()
-                .setCutWallMillis(Math.max(since.getFirst().getMadeWallMillis(), Math.min(point.getCutWallMillis(), next)))
+                .setCutWallMillis(
+                        Math.max(since.getFirst().getMadeWallMillis(), Math.min(point.getCutWallMillis(), next)))
                 .addAllDiskIds(points().diskIds(points().shape(number)))
                 .build();
     }
@@ -276,7 +278,8 @@ public final class UndoLog implements AutoCloseable {
                                 .map(KeptPoint.Builder::getPointBuilder)
                                 .filter(point -> point.getNumber() >= number))
                 .forEach(point -> point.setCutWallMillis(time.applyAsLong(point.getCutWallMillis())));
-        journal.store(next.setCutWallMillis(time.applyAsLong(next.getCutWallMillis())).setHistory(points().redated(number, time)));
+        journal.store(next.setCutWallMillis(time.applyAsLong(next.getCutWallMillis()))
+                .setHistory(points().redated(number, time)));
     }
 
     /** The record with this point as its newest, which the volumes do not equal yet. Later points are given up. */
@@ -318,8 +321,8 @@ public final class UndoLog implements AutoCloseable {
     }
 
     /**
-     * Makes the volumes equal a point, and keeps the later ones. The stored record shows a catch-up that has broken off,
-     * until the caller stores the copy as one more point.
+     * Makes the volumes equal a point, and keeps the later ones. The stored record shows a catch-up that has broken
+     * off, until the caller stores the copy as one more point.
      *
      * @throws NoRoom before anything has changed
      */

@@ -33,8 +33,8 @@ final class MonitorPort {
     }
 
     /**
-     * The heartbeats of OSDs fill a frame, so Ceph also gives up a host that gets only small ones. A monitor hangs up as
-     * soon as the first frame of a wrong greeting has arrived.
+     * The heartbeats of OSDs fill a frame, so Ceph also gives up a host that gets only small ones. A monitor hangs up
+     * as soon as the first frame of a wrong greeting has arrived.
      */
     static boolean takesLargeFrames(String address) {
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {

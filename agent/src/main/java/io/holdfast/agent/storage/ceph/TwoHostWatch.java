@@ -58,8 +58,8 @@ final class TwoHostWatch {
                 return;
             }
             List<Side> sides = sides(map, CephState.osds(rados));
-            boolean reached =
-                    sides.stream().anyMatch(side -> !side.up() || side.keptOut()) && others.values().stream().allMatch(MonitorPort::takesLargeFrames);
+            boolean reached = sides.stream().anyMatch(side -> !side.up() || side.keptOut())
+                    && others.values().stream().allMatch(MonitorPort::takesLargeFrames);
             Set<String> keptOut = rule.keptOut(sides, reached, nowNanos);
             for (Side side : sides) {
                 if (side.keptOut() && !keptOut.contains(side.name())) {

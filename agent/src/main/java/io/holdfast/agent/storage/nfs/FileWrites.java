@@ -1,7 +1,5 @@
 package io.holdfast.agent.storage.nfs;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.holdfast.agent.system.FrozenProcess;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.Mount;
@@ -11,12 +9,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the kernel whether it still holds a request of a frozen process to a file on NFS. Before the NFS client changes
@@ -86,7 +86,8 @@ public final class FileWrites {
     }
 
     /** Never waits. Ask again while it says yes. Every thread of the process must have left its last system call. */
-    public boolean remain(FrozenProcess.Descriptors open, List<Datastore> datastores, Mounts mounts) throws IOException {
+    public boolean remain(FrozenProcess.Descriptors open, List<Datastore> datastores, Mounts mounts)
+            throws IOException {
         FrozenProcess process = open.owner();
         List<Future<Boolean>> asked = questions.get(process);
         if (asked == null) {

@@ -76,7 +76,8 @@ final class PathTimes {
             } else {
                 Path folder = requireNonNull(settings.getParent());
                 // Fails where multipathd has never run.
-                Path draft = (Files.isDirectory(folder) ? folder : Files.createDirectory(folder)).resolve("holdfast.new");
+                Path draft =
+                        (Files.isDirectory(folder) ? folder : Files.createDirectory(folder)).resolve("holdfast.new");
                 Files.move(Files.writeString(draft, wanted), settings, StandardCopyOption.ATOMIC_MOVE);
             }
             unread = true;
@@ -142,7 +143,8 @@ final class PathTimes {
 
     /** The handle of an adapter's transport. A driver such as iscsi_tcp names its transport tcp, or as itself. */
     private long transport(String adapter) throws IOException {
-        String driver = MultipathDevice.attribute(sys.resolve("class/scsi_host").resolve(adapter).resolve("proc_name"));
+        String driver = MultipathDevice.attribute(
+                sys.resolve("class/scsi_host").resolve(adapter).resolve("proc_name"));
         Path transport = sys.resolve("class/iscsi_transport").resolve(driver.replaceFirst("^iscsi_", ""));
         String handle = MultipathDevice.attribute(transport.resolve("handle"));
         if (!handle.matches("[0-9]{1,20}")) {

@@ -136,11 +136,12 @@ final class Registration {
     }
 
     /**
-     * Not before every host that uses the LUN has registered all its paths, which its promise shows. Its guests would be
-     * refused. And one that has promised and has no key, as after an array's restart, could not register any more.
+     * Not before every host that uses the LUN has registered all its paths, which its promise shows. Its guests would
+     * be refused. And one that has promised and has no key, as after an array's restart, could not register any more.
      */
     private static void reserve(Lease lease, Reservation lun, Nexus.Keys keys) throws IOException {
-        if (Reservation.foreign(keys) || Nexus.any(lun.paths(), Nexus::reservation).type() != Nexus.UNRESERVED) {
+        if (Reservation.foreign(keys)
+                || Nexus.any(lun.paths(), Nexus::reservation).type() != Nexus.UNRESERVED) {
             return;
         }
         for (int peer : lease.peers()) {

@@ -1,11 +1,11 @@
 package io.holdfast.agent.storage.san;
 
-import java.util.Arrays;
 import io.holdfast.agent.system.ScsiDevice;
 import io.holdfast.protocol.lease.Decoded;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import io.holdfast.protocol.lease.PathPromise;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.holdfast.agent.storage.san;
 
-import io.holdfast.protocol.agent.LunStatus;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.LeaseStatus;
+import io.holdfast.protocol.agent.LunStatus;
 import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.ReservationRequest;
 import io.holdfast.protocol.agent.Welcome;
@@ -96,8 +96,9 @@ public final class Reservations {
             // The core adds the datastore's own bound.
             Tools.pause(1_000_000L * holder.welcome().get().getLease().getInFlightMillis());
         }
-        return done.setDrained(drained).setMessage("SCSI-3 key 0x" + Long.toHexString(Reservation.key(victim)) + " preempted"
-                + (drained ? " and aborted" : ", writes in flight awaited"));
+        return done.setDrained(drained)
+                .setMessage("SCSI-3 key 0x" + Long.toHexString(Reservation.key(victim)) + " preempted"
+                        + (drained ? " and aborted" : ", writes in flight awaited"));
     }
 
     private CommandResult.Builder promises(Reservation lun, CommandResult.Builder done) throws IOException {

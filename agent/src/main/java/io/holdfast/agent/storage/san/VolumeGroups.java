@@ -1,7 +1,5 @@
 package io.holdfast.agent.storage.san;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Collection;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.protocol.agent.Datastore;
@@ -11,12 +9,14 @@ import io.holdfast.protocol.agent.SanLun;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,7 +116,10 @@ public final class VolumeGroups {
 
     /** Has multipathd told of the SANs among these datastores, which are all of this host. Never waits. */
     public void configure(Collection<Datastore> all) {
-        wwids = all.stream().filter(Datastore::hasSan).map(each -> each.getSan().getWwid()).toList();
+        wwids = all.stream()
+                .filter(Datastore::hasSan)
+                .map(each -> each.getSan().getWwid())
+                .toList();
         if (!wwids.equals(configured)) {
             every("multipath", PATHS_NANOS, () -> {
                 List<String> now = wwids;
@@ -130,7 +133,10 @@ public final class VolumeGroups {
     public void look(Datastore datastore) {
         String id = datastore.getDatastoreId();
         LunPaths seen = paths.computeIfAbsent(id, _ -> new LunPaths());
-        every("paths-" + id, PATHS_NANOS, () -> seen.see(status(datastore.getSan().getWwid()), SYS));
+        every(
+                "paths-" + id,
+                PATHS_NANOS,
+                () -> seen.see(status(datastore.getSan().getWwid()), SYS));
         every("tidy-" + id, TIDY_NANOS, of(datastore)::tidy);
         if (datastore.getSan().getReserved()) {
             every("register-" + id, REGISTER_NANOS, reservations(datastore)::tend);

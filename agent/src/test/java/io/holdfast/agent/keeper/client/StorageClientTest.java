@@ -70,7 +70,8 @@ class StorageClientTest {
     private LeaseArea area(StorageClient client, String id) {
         Datastore datastore = Datastore.newBuilder()
                 .setDatastoreId(id)
-                .setSharedPath(SharedPath.newBuilder().setPath(directory.resolve(id).toString()))
+                .setSharedPath(
+                        SharedPath.newBuilder().setPath(directory.resolve(id).toString()))
                 .build();
         areas.add(new RemoteArea(client, "host-1", datastore, LeaseTimes.fast()));
         return areas.getLast();
@@ -97,7 +98,9 @@ class StorageClientTest {
     }
 
     private static void writeSoon(LeaseArea area, int value) {
-        await().atMost(SOON).ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> area.write(SLOT, sector(value), Durability.ACKNOWLEDGED));
+        await().atMost(SOON)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> area.write(SLOT, sector(value), Durability.ACKNOWLEDGED));
     }
 
     @Test
@@ -132,7 +135,9 @@ class StorageClientTest {
                 .hasMessageContaining("was killed");
         signal("CONT", stopped);
 
-        byte[] found = await().atMost(SOON).ignoreExceptionsInstanceOf(IOException.class).until(() -> area.read(SLOT, BYTES), _ -> true);
+        byte[] found = await().atMost(SOON)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> area.read(SLOT, BYTES), _ -> true);
         assertThat(found).isEqualTo(sector(1));
         assertThat(lives(stopped)).isFalse();
         assertThat(started("d2")).hasSize(1);

@@ -42,7 +42,15 @@ class BuiltCephTest {
 
     private void build(String shape, List<Integer> withAgent) throws Exception {
         world = new ProcessBuilder(
-                        "unshare", "--net", "--pid", "--fork", "--mount-proc", "--kill-child=KILL", SCRIPT, "build", shape)
+                        "unshare",
+                        "--net",
+                        "--pid",
+                        "--fork",
+                        "--mount-proc",
+                        "--kill-child=KILL",
+                        SCRIPT,
+                        "build",
+                        shape)
                 .redirectErrorStream(true)
                 .start();
         assertThat(answer(world)).isEqualTo("ready");

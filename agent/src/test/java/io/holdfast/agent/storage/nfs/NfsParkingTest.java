@@ -98,7 +98,8 @@ class NfsParkingTest {
                 .containsExactly(5);
         assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/mnt/other/a"), stores, table))
                 .hasMessageContaining("outside its datastores");
-        assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/a"), stores, new FileWrites.Mounts(""))).hasMessageContaining("unmounted");
+        assertThatThrownBy(() -> FileWrites.files(Map.of(5, "/a"), stores, new FileWrites.Mounts("")))
+                .hasMessageContaining("unmounted");
     }
 
     @Test

@@ -72,8 +72,10 @@ class PathTimesTest implements PathTimes.Host {
         String map = "sys/block/dm-" + number;
         write(map + "/dm/uuid", "mpath-" + wwid);
         write(map + "/dm/name", wwid);
-        Files.createSymbolicLink(Files.createDirectories(root.resolve(map + "/slaves")).resolve("sd"), disk);
-        Files.createSymbolicLink(Files.createDirectories(disk.resolve("holders")).resolve("dm"), root.resolve(map));
+        Files.createSymbolicLink(
+                Files.createDirectories(root.resolve(map + "/slaves")).resolve("sd"), disk);
+        Files.createSymbolicLink(
+                Files.createDirectories(disk.resolve("holders")).resolve("dm"), root.resolve(map));
     }
 
     private String recoveryAfterLook() throws IOException {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.protocol.lease.LeaseAreaLayout;
-import java.util.Set;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,7 +105,8 @@ class ReservationTest {
 
     @Test
     void theAbortOfAHostThatDidNotHoldTheReservationIsNotBelieved() throws IOException {
-        assertThat(new Reservation(victim.paths).lockOut(victim.slot, other.slot, 1)).isFalse();
+        assertThat(new Reservation(victim.paths).lockOut(victim.slot, other.slot, 1))
+                .isFalse();
         assertThat(other.writes()).isFalse();
     }
 

@@ -1,6 +1,5 @@
 package io.holdfast.core.decision.detection;
 
-import io.holdfast.core.decision.recovery.SanWrites;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.LeaseView;
@@ -13,6 +12,7 @@ import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.FlappingStorage;
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.Patience;
+import io.holdfast.core.decision.recovery.SanWrites;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.HostHealth;

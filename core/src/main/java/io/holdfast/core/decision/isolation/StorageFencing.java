@@ -1,16 +1,15 @@
 package io.holdfast.core.decision.isolation;
 
-import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.decision.placement.Grants;
-import io.holdfast.core.decision.recovery.SanWrites;
 import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.recovery.FailoverStory;
+import io.holdfast.core.decision.recovery.SanWrites;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.LockOut;
@@ -19,6 +18,7 @@ import io.holdfast.core.health.Suspicion;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.leadership.OperationId;
@@ -112,7 +112,12 @@ public final class StorageFencing {
                 event.host(),
                 suspicion.withLockOut(
                         event.datastore(),
-                        new LockOutTry(sent.first(), sent.sentNanos(), event.confirmed(), event.confirmed() && event.drained(), event.detail())));
+                        new LockOutTry(
+                                sent.first(),
+                                sent.sentNanos(),
+                                event.confirmed(),
+                                event.confirmed() && event.drained(),
+                                event.detail())));
         if (!event.confirmed()) {
             String datastore = turn.name(event.datastore());
             FailoverStory.rung(turn, event.host(), Message.RUNG_LOCK_OUT_FAILED, datastore, event.detail());
@@ -146,7 +151,8 @@ public final class StorageFencing {
 
     private static boolean uses(StepDraft turn, Placement run, DatastoreId datastore) {
         return run.generationOn(datastore) != 0
-                || (turn.vms().get(run.vm()) instanceof Vm vm && vm.writableDatastores().contains(datastore));
+                || (turn.vms().get(run.vm()) instanceof Vm vm
+                        && vm.writableDatastores().contains(datastore));
     }
 
     /**

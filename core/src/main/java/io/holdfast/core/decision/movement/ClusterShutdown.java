@@ -40,8 +40,8 @@ public final class ClusterShutdown {
         }
         due.stream()
                 .filter(host -> turn.health(host.id()).reporting())
-                .forEach(host ->
-                        HostMaintenance.goDown(turn, host, HostWork.Kind.SHUTDOWN, ShutdownPolicy.FREEZE, List.of(), List.of()));
+                .forEach(host -> HostMaintenance.goDown(
+                        turn, host, HostWork.Kind.SHUTDOWN, ShutdownPolicy.FREEZE, List.of(), List.of()));
         return null;
     }
 

@@ -6,8 +6,10 @@ import io.holdfast.core.About;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
 import io.holdfast.core.decision.recovery.DiskWork;
+import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.Shutdowns;
@@ -23,17 +25,15 @@ import io.holdfast.core.movement.HostWork;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.settings.ShutdownPolicy;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.holdfast.core.recovery.Stage;
-import io.holdfast.core.decision.placement.HostCapacity;
 import java.util.stream.Stream;
-import io.holdfast.core.decision.recovery.LiveMigrations;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maintenance, and orderly shutdown and reboot of hosts: what becomes of their VMs, and how those come back. Moving
@@ -119,7 +119,8 @@ public final class HostMaintenance {
             policy = request.reboot() ? ShutdownPolicy.FREEZE : ShutdownPolicy.FAILOVER;
         }
         HostWork.Kind kind = request.reboot() ? HostWork.Kind.REBOOT : HostWork.Kind.SHUTDOWN;
-        if (policy != ShutdownPolicy.MIGRATE && staysDown(turn, host, kind, policy, migrating) instanceof Rejected refused) {
+        if (policy != ShutdownPolicy.MIGRATE
+                && staysDown(turn, host, kind, policy, migrating) instanceof Rejected refused) {
             return refused;
         }
         List<VmId> leaving = policy == ShutdownPolicy.FREEZE ? withoutStorage(turn, host) : List.of();
@@ -162,13 +163,17 @@ public final class HostMaintenance {
     }
 
     /** Guests that are being ended already do not count. Those of a cluster's only host can only wait for it. */
-    private static @Nullable Rejected staysDown(StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy, List<VmId> migrating) {
+    private static @Nullable Rejected staysDown(
+            StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy, List<VmId> migrating) {
         List<Vm> guests = running(turn, host).stream()
                 .filter(id -> !isBeingEnded(turn, id))
                 .map(turn::vm)
                 .toList();
         if (policy == ShutdownPolicy.FREEZE || turn.hosts().size() == 1) {
-            return PlannedEnds.stay(turn, guests.stream().filter(vm -> !migrating.contains(vm.id())).toList(), host.id());
+            return PlannedEnds.stay(
+                    turn,
+                    guests.stream().filter(vm -> !migrating.contains(vm.id())).toList(),
+                    host.id());
         }
         // With the host going down, the plan gives the reason that the start would give. A refusal takes this back.
         List<VmId> away = turn.hostWork().get(host.id()) instanceof HostWork before ? before.away() : List.of();
@@ -192,7 +197,12 @@ public final class HostMaintenance {
      * @param migrating guests that migrate live whatever the policy is
      */
     static void goDown(
-            StepDraft turn, Host host, HostWork.Kind kind, ShutdownPolicy policy, List<VmId> leaving, List<VmId> migrating) {
+            StepDraft turn,
+            Host host,
+            HostWork.Kind kind,
+            ShutdownPolicy policy,
+            List<VmId> leaving,
+            List<VmId> migrating) {
         List<VmId> running = running(turn, host);
         running.removeAll(leaving);
         String count = String.valueOf(running.size());
@@ -210,8 +220,14 @@ public final class HostMaintenance {
                 policy == ShutdownPolicy.FREEZE ? frozen : List.of(),
                 false,
                 turn.wall()));
-        ShutdownPolicy told = migrating.isEmpty() ? policy : running.isEmpty() ? ShutdownPolicy.MIGRATE : ShutdownPolicy.CONDITIONAL;
-        turn.tell(Message.HOST_SHUTDOWN, About.of(host.id()), host.name(), told.message().asArgument(), count);
+        ShutdownPolicy told =
+                migrating.isEmpty() ? policy : running.isEmpty() ? ShutdownPolicy.MIGRATE : ShutdownPolicy.CONDITIONAL;
+        turn.tell(
+                Message.HOST_SHUTDOWN,
+                About.of(host.id()),
+                host.name(),
+                told.message().asArgument(),
+                count);
         leaving.forEach(id -> Recoveries.cold(turn, id, null, false));
         for (VmId id : running) {
             if (policy == ShutdownPolicy.FREEZE) {
@@ -246,7 +262,8 @@ public final class HostMaintenance {
     }
 
     /**
-     * Its failback is off, or the work has changed the host's CPU or QEMU. Nobody restarts a guest only to bring it back.
+     * Its failback is off, or the work has changed the host's CPU or QEMU. Nobody restarts a guest only to bring it
+     * back.
      */
     private static boolean cannotReturn(StepDraft turn, HostWork work, Vm vm) {
         return work.back()

@@ -130,7 +130,10 @@ public final class HostCapacity {
         TreeSet<DatastoreId> datastores = new TreeSet<>();
         Report report = Objects.requireNonNull(health.report());
         for (LeaseStatus lease : report.leases()) {
-            if (lease.renews() && lease.generation() > 0 && examined(turn, host.id(), lease.datastore()) && !WithdrawnHosts.isOut(turn, host.id(), lease.datastore())) {
+            if (lease.renews()
+                    && lease.generation() > 0
+                    && examined(turn, host.id(), lease.datastore())
+                    && !WithdrawnHosts.isOut(turn, host.id(), lease.datastore())) {
                 datastores.add(lease.datastore());
             }
         }

@@ -2,9 +2,6 @@ package io.holdfast.core.decision.placement;
 
 import static java.util.Objects.requireNonNull;
 
-import io.holdfast.core.inventory.DatastoreId;
-import io.holdfast.core.inventory.Datastore;
-import org.jspecify.annotations.Nullable;
 import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
@@ -12,12 +9,15 @@ import io.holdfast.core.health.FormerLease;
 import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Qualification;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which lease times count for a host (safety argument, section 4). A host that is cut off does not hear of a shorter
@@ -93,7 +93,8 @@ public final class LeaseInForce {
 
     /** These facts, with the times that count now as the former ones. */
     private static HostFacts untilConfirmed(StepDraft turn, HostFacts facts) {
-        return facts.withFormerLease(new FormerLease(of(turn, facts.host()), turn.stored().commit(), turn.wall()));
+        return facts.withFormerLease(
+                new FormerLease(of(turn, facts.host()), turn.stored().commit(), turn.wall()));
     }
 
     /** A report confirms the times that its host was told, or shows others, or that the host needs others. */

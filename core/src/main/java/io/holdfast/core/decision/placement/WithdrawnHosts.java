@@ -44,6 +44,7 @@ public final class WithdrawnHosts {
     }
 
     public static boolean isOut(StepDraft turn, HostId host, DatastoreId datastore) {
-        return !turn.alarms().isEmpty() && turn.alarmed(Message.ALARM_CEPH_WITHDRAWN, HostCapacity.key(host, datastore));
+        return !turn.alarms().isEmpty()
+                && turn.alarmed(Message.ALARM_CEPH_WITHDRAWN, HostCapacity.key(host, datastore));
     }
 }

@@ -10,13 +10,13 @@ import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.placement.Plan;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.holdfast.core.inventory.VmId;
 
 /**
  * Whoever plans to end a guest that is to run again first asks what its start will ask. {@link Gate} does that after a
@@ -80,14 +80,17 @@ public final class PlannedEnds {
         }
         Plan plan = RestartPlanning.elsewhere(turn, vms, host, List.of()).plan();
         return vms.stream()
-                .filter(vm -> plan.placed().containsKey(vm.id()) || (held(turn, vm) == null && awaitsReports(turn, vm, host)))
+                .filter(vm ->
+                        plan.placed().containsKey(vm.id()) || (held(turn, vm) == null && awaitsReports(turn, vm, host)))
                 .map(Vm::id)
                 .toList();
     }
 
     private static boolean awaitsReports(StepDraft turn, Vm vm, HostId except) {
         return turn.health.values().stream()
-                .filter(other -> !other.host().equals(except) && other.suspicion() == null && turn.facts().containsKey(other.host()))
+                .filter(other -> !other.host().equals(except)
+                        && other.suspicion() == null
+                        && turn.facts().containsKey(other.host()))
                 .anyMatch(other -> other.report() == null || HostCapacity.stillReadsLeases(turn, other.host(), vm));
     }
 

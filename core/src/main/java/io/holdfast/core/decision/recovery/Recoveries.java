@@ -334,7 +334,8 @@ public final class Recoveries {
         }
         if (byOperator) {
             Vm vm = turn.vm(id);
-            Shutdowns.asked(turn, placement, vm.ha().shutdownGraceMillis(), vm.ha().mayPowerOff());
+            Shutdowns.asked(
+                    turn, placement, vm.ha().shutdownGraceMillis(), vm.ha().mayPowerOff());
         } else {
             Shutdowns.needed(turn, placement);
         }

@@ -14,8 +14,8 @@ import io.holdfast.core.recovery.Failover;
 
 /**
  * The {@link WritesInFlight} on a SAN with reservations. Each wait names its writer: a host in one generation of its
- * lease. It ends early when the array refuses that writer, and has ended the writes that it had taken from it. The waits
- * for other writers of the same volume go on.
+ * lease. It ends early when the array refuses that writer, and has ended the writes that it had taken from it. The
+ * waits for other writers of the same volume go on.
  */
 public final class SanWrites {
     /** Before the key that lasts while any wait for a writer does. */

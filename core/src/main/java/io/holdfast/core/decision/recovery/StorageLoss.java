@@ -1,6 +1,5 @@
 package io.holdfast.core.decision.recovery;
 
-import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.About;
 import io.holdfast.core.Event;
 import io.holdfast.core.StepDraft;
@@ -14,6 +13,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,11 +73,7 @@ public final class StorageLoss {
         boolean noWay = lease.noCarrier() || (!lease.paths().isEmpty() && lease.pathsUp() == 0);
         // A host with one leg keeps the patience that its F was chosen for.
         boolean silentLong = lease.legs().two()
-                && Patience.over(
-                        turn,
-                        since,
-                        waitMillis(turn, lease),
-                        lease.nfs() == null ? 0 : NFS_REDIAL_MILLIS);
+                && Patience.over(turn, since, waitMillis(turn, lease), lease.nfs() == null ? 0 : NFS_REDIAL_MILLIS);
         Predicate<Vm> waited = vm -> silentLong
                 || FlappingStorage.holdsUp(turn, host, vm)
                 || (noWay && Patience.over(turn, since, turn.settings().patienceMillis(vm.ha())));

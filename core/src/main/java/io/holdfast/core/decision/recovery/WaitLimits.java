@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Recovery;
@@ -8,7 +9,6 @@ import io.holdfast.core.recovery.Stage;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import io.holdfast.core.inventory.HostId;
 
 /**
  * How long one VM may hold up others (holes L15 and L16). The limits count from the stored beginning of a stage, so
@@ -28,7 +28,9 @@ final class WaitLimits {
         return recovery.stage() == Stage.STARTING && turn.wall() - recovery.sinceWallMillis() > START_MILLIS;
     }
 
-    /** Hosts on which overdue starts take every turn. A VM that is planned there would wait for as long as they hang. */
+    /**
+     * Hosts on which overdue starts take every turn. A VM that is planned there would wait for as long as they hang.
+     */
     static List<HostId> jammedHosts(StepDraft turn) {
         Map<HostId, Integer> overdue = new TreeMap<>();
         for (Recovery recovery : turn.recoveries.values()) {

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A proof says that a run sends no more writes. Writes that it has sent may still wait in an array or a network. So the
  * next run waits for the datastore's {@link Datastore#inFlightMillis}, whatever the proof was. An orderly end needs no
- * wait, and neither does a start that has the storage refuse the former writer ({@link FileLockOut}), or a host that a SAN has drained ({@link SanWrites}). A wake waits too:
- * the guest repeats its open writes, and the first copies must not land after later ones.
+ * wait, and neither does a start that has the storage refuse the former writer ({@link FileLockOut}), or a host that a
+ * SAN has drained ({@link SanWrites}). A wake waits too: the guest repeats its open writes, and the first copies must
+ * not land after later ones.
  */
 public final class WritesInFlight {
     /** The process has completed its writes, or has made none. */

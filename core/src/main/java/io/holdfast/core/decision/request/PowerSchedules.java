@@ -78,7 +78,10 @@ final class PowerSchedules {
                 : VmRequests.stop(
                         turn,
                         new Request.StopVm(
-                                vm.id(), false, Math.max(GRACE_MILLIS, vm.ha().shutdownGraceMillis()), vm.ha().mayPowerOff()));
+                                vm.id(),
+                                false,
+                                Math.max(GRACE_MILLIS, vm.ha().shutdownGraceMillis()),
+                                vm.ha().mayPowerOff()));
         return rejected == null;
     }
 }
