@@ -441,6 +441,14 @@ class SparedGuestsTest {
                         + "power-off@320878+53162:1.1");
     }
 
+    @Test
+    void aVmRestartsWhoseOldRecordNamesADiskThatItsRunHasGivenBack() {
+        harmless(
+                730003621,
+                "846712/operator-unplugs@151155+0:4.1,database-restored@349686+0:0.0,operator-freezes-ha@475478+34181:0.0,"
+                        + "management-cut@668712+118000:1.0,storage-cut@668712+118000:1.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

@@ -38,6 +38,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -240,7 +241,9 @@ public final class IsolationProofs {
         }
         for (LeaseView.Seen seen : leases.newest()) {
             long generation = placement.generationOn(seen.observation().datastore());
-            if (generation == 0) {
+            if (generation == 0
+                    && !datastoresOf(turn, placement)
+                            .contains(seen.observation().datastore())) {
                 continue;
             }
             boolean listedAlive = false;
@@ -253,13 +256,26 @@ public final class IsolationProofs {
                     listedAlive = true;
                 }
             }
-            if (seen.observation().generation() > generation
+            if (generation != 0
+                    && seen.observation().generation() > generation
                     && !Grants.mayWrite(turn, placement.host())
                     && (!listedAlive || parkedOutOfReach(turn, placement))) {
                 return turn.ended(placement, EndCause.SELF_FENCED, Proof.ProcessEnded.How.NEW_GENERATION);
             }
         }
         return null;
+    }
+
+    /**
+     * Those whose slots can end this run: of its leases, and of its VM's disks. An old database may still name a disk
+     * whose lease the run has given back. No expiry covers that disk, so only the host's own word does.
+     */
+    static List<DatastoreId> datastoresOf(StepDraft turn, Placement run) {
+        return Stream.concat(
+                        run.generations().stream().map(LeaseGeneration::datastore),
+                        turn.vms().get(run.vm()) instanceof Vm vm ? vm.writableDatastores().stream() : Stream.empty())
+                .distinct()
+                .toList();
     }
 
     /**

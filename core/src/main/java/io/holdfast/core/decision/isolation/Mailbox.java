@@ -16,7 +16,6 @@ import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
-import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.text.Message;
@@ -91,8 +90,7 @@ public final class Mailbox {
     /** False: the host is seen to renew on no datastore of this run, so it would read no letter there. */
     private static boolean write(StepDraft turn, HostId host, Placement placement, LeaseView leases) {
         VmId vm = placement.vm();
-        for (LeaseGeneration generation : placement.generations()) {
-            DatastoreId datastore = generation.datastore();
+        for (DatastoreId datastore : IsolationProofs.datastoresOf(turn, placement)) {
             LeaseView.Seen seen = leases.longestUnchanged(
                     datastore,
                     leases.renewed(datastore, LeaseInForce.of(turn, host).lossMillis()));
