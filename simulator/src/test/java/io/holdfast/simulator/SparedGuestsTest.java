@@ -449,6 +449,14 @@ class SparedGuestsTest {
                         + "management-cut@668712+118000:1.0,storage-cut@668712+118000:1.0");
     }
 
+    @Test
+    void aSlowBmcIsWaitedForAlsoSoonAfterItHasMissedARead() {
+        harmless(
+                730008879,
+                "898737/bmc-lazy@137222+67970:0.0,manager-stops-before-commit@194450+29397:0.0,bmc-dead@408779+27956:2.1,"
+                        + "rack-power-cut@409589+8564:1.0,bmc-slow@680737+158000:2.1,both-networks-cut@720737+118000:2.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

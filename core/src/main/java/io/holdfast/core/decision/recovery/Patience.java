@@ -134,7 +134,9 @@ public final class Patience {
         BmcSign sign = health.sign();
         long from = Math.max(suspicion.sinceNanos(), stillNanos + MILLI * lease.renewMillis());
         boolean undecided = sign.lastNanos() >= from ? !sign.stopped() : firstReadIsOpen() && !readIsOverdue();
-        return sign.movedNanos() >= from || (power().signShown() && undecided);
+        // One unanswered read takes signShown away for a while. That must not shorten the wait.
+        boolean showsSign = power().signShown() || !sign.equals(BmcSign.NONE);
+        return sign.movedNanos() >= from || (showsSign && undecided);
     }
 
     /** For a guest of this host that keeps its lease, and is to leave by the policy table. */
