@@ -246,10 +246,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         vms = new VmCommands(parts);
         halted = new HaltedGuests(parts, waits::excused, Workers.bounded("halted", 4));
         waking = new Waking(parts, welcomes::last);
-        NfsParking nfs = new NfsParking(
-                Path.of(configuration.emulator()),
-                Workers.bounded("nfs", 1),
-                board.agent().getParksOnNfs());
+        NfsParking nfs = new NfsParking(Path.of(configuration.emulator()), Workers.bounded("nfs", 1), board.agent());
         status = new AgentStatusWriter(board, welcomes, localRuns, journal, leases, waking, ends, nfs);
         snapshots = new LiveSnapshots(parts, configuration.runDirectory());
         heartbeats = new GuestHeartbeats(

@@ -84,6 +84,9 @@ final class FakeHost {
     List<LeaseStatus> otherLeases = List.of();
     boolean full;
     boolean unboundedWrites;
+    /** The same for {@link #SECOND} alone. */
+    boolean unboundedOnSecond;
+
     boolean seeksStrangers;
     /** Its runs hang in the kernel: they can't be parked or killed. */
     boolean stuck;

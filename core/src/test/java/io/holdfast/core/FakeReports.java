@@ -82,7 +82,14 @@ record FakeReports(FakeHost fake) {
         boolean silent = status.held() && status.ageMillis() >= fake.lease.lossMillis();
         return fake.olderKeeper
                 ? LeaseLegs.ONE
-                : new LeaseLegs(true, silent, sincePause, fake.full, fake.unboundedWrites, fake.seeksStrangers);
+                : new LeaseLegs(
+                        true,
+                        silent,
+                        sincePause,
+                        fake.full,
+                        fake.unboundedWrites
+                                || (fake.unboundedOnSecond && status.datastore().equals(SECOND)),
+                        fake.seeksStrangers);
     }
 
     private LeaseStatus lease(DatastoreId datastore, long ageNanos, boolean holds) {

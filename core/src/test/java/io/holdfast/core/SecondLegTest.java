@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Refusal;
@@ -295,6 +298,41 @@ class SecondLegTest {
 
         assertThat(nfs.until(60_000, () -> nfs.state.placements().get(there).run() == 2))
                 .isLessThan(12_000L);
+    }
+
+    @Test
+    void aDatastoreWithoutParkingGivesNoGraceToAnotherOne() {
+        World nfs = World.withDefaults(3, 0, new Datastore.Location.SharedPath("/mnt/nas"))
+                .withVms(3);
+        nfs.addSecondDatastore();
+        nfs.hosts.values().forEach(each -> each.unboundedOnSecond = true);
+        nfs.run(20_000);
+        VmId there = nfs.on(1).getFirst();
+        assertThat(nfs.sent(Command.Grant.class).getLast().graceMillis()).containsOnlyKeys(FakeHost.SECOND);
+
+        nfs.at(1).bmcDead = true;
+        nfs.at(1).powerOff();
+
+        assertThat(nfs.until(60_000, () -> nfs.state.placements().get(there).run() == 2))
+                .isLessThan(12_000L);
+    }
+
+    @Test
+    void noLeaseRunsOutWhoseParkingWouldCancelTheWritesOfAMember() {
+        World nfs = World.withDefaults(1, 0, new Datastore.Location.SharedPath("/mnt/nas"));
+        nfs.addSecondDatastore();
+        nfs.run(20_000);
+        Disk shared = new Disk("shared", FakeHost.STORE, "shared.img", 1L << 30, false, DiskFormat.SHARED);
+        Disk plain = new Disk("data", FakeHost.SECOND, "data.img", 1L << 30, false, DiskFormat.RAW);
+        for (Disk more : List.of(shared, plain)) {
+            Vm vm = World.machine(more == shared ? 1 : 2);
+            nfs.request(new Request.AddVm(vm.withDisks(List.of(vm.disks().getFirst(), more))));
+            nfs.until(60_000, () -> nfs.runningOn(vm.id()) != null);
+        }
+        nfs.run(2000);
+
+        assertThat(nfs.sent(Command.Grant.class).getLast().graceMillis())
+                .containsOnlyKeys(FakeHost.STORE, FakeHost.SECOND);
     }
 
     @Test

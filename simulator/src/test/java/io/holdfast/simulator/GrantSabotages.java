@@ -7,7 +7,7 @@ import io.holdfast.core.LeaseMemory;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.State;
 import io.holdfast.core.Step;
-import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.inventory.DatastoreId;
@@ -91,7 +91,7 @@ final class GrantSabotages {
     static final class GraceForAll extends ProductRules {
         @Override
         public int graceMillis(Command.Grant grant, DatastoreId datastore) {
-            return Grants.GRACE_MILLIS;
+            return Graces.MILLIS;
         }
     }
 

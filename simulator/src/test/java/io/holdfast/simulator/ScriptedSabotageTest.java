@@ -35,7 +35,7 @@ class ScriptedSabotageTest {
                 broken(
                         "no grace on a network file system",
                         "SecondLegTest.guestsThatCannotBeParkedOutlastHalfAMinuteWithoutStorageAndManager",
-                        cut("Grants", "unboundedWrites", false)),
+                        cut("Graces", "unboundedWrites", false)),
                 broken(
                         "a later generation ends a run that grants carry",
                         "SecondLegTest.aCopyThatTakesTheSilentSlotEndsNoRunThatGrantsCarry",
@@ -97,11 +97,11 @@ class ScriptedSabotageTest {
                 broken(
                         "members get no grace",
                         "SharedDisksTest.membersOutlastHalfAMinuteWithoutAnyNetwork",
-                        cut("Grants", "neverParked", false)),
+                        cut("Graces", "neverParked", false)),
                 broken(
                         "a grace is forgotten too early",
                         "SharedDisksTest.everyLeaderCountsTheGraceUntilItHasRunOut",
-                        cut("Grants.storeGrace", "graceMillis", 0L)),
+                        cut("Graces.store", "millis", 0L)),
                 broken(
                         "an answer ignores writes in flight",
                         "SharedDisksTest.aPartnerHearsOfAnEndOnlyAfterTheWritesInFlight",

@@ -102,11 +102,13 @@ public final class AgentStatusWriter {
         }
         leases.grants().addTo(status.addAllHarmless(ends.harmless()));
         leases.sites().addTo(status);
-        status.setParksOnNfs(nfs.possible(
+        status.addAllCancellableExports(nfs.cancellable(
                 welcome.getDatastoresList(),
                 localRuns.all().stream().map(LocalRun::pid).toList(),
-                board.keeper().getCancelsNfs(),
+                board.keeper(),
                 status.getWrittenNanos()));
+        status.setParksOnNfs(
+                status.getCancellableExportsCount() > 0 && !board.keeper().getCancelsEachExport());
         status.addAllRuns(leases.tools().living());
         for (RunJournal.Entry end : journal.unacknowledgedEnds()) {
             status.addEndedBuilder().setVmId(end.vmId()).setRun(end.run());

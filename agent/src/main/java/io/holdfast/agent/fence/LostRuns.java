@@ -132,7 +132,7 @@ public final class LostRuns implements Runnable {
                 && status.getLeasesList().stream()
                         .anyMatch(lease -> lease.getStatus().getTwoLegs());
         boolean proves =
-                run.hasGuest() && run.neverFrozen() && keeper.board().agent().getParksOnNfs();
+                run.hasGuest() && run.neverFrozen() && keeper.board().agent().getCancellableExportsCount() > 0;
         return parks || proves ? keeper.board().agent().getWelcome().getLease().getKillMillis() * 1_000_000L : 0;
     }
 }

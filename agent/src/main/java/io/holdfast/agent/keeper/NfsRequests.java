@@ -59,7 +59,7 @@ final class NfsRequests implements Runnable {
     }
 
     void addTo(KeeperStatus.Builder status) {
-        status.setCancelsNfs(able);
+        status.setCancelsNfs(able).setCancelsEachExport(true);
         for (Export export : cancelled) {
             status.addCancelledNfsBuilder()
                     .setPoint(export.point())
@@ -68,26 +68,25 @@ final class NfsRequests implements Runnable {
         }
     }
 
-    /** Whether requests are cancelled on this host. */
-    boolean inUse() {
-        return able && agent.get().getParksOnNfs();
+    /** Whether the requests to this datastore are cancelled on this host. */
+    boolean cancels(String datastoreId) {
+        return able && agent.get().getCancellableExportsList().contains(datastoreId);
     }
 
-    /** Those of these datastores that are NFS exports. */
+    /** Those of these datastores that are shared paths. */
     List<Datastore> among(List<String> datastoreIds) {
         return welcome.get().getDatastoresList().stream()
-                .filter(each -> Export.is(each) && datastoreIds.contains(each.getDatastoreId()))
+                .filter(each -> Export.mayBe(each) && datastoreIds.contains(each.getDatastoreId()))
                 .toList();
     }
 
     /** Names the runs that have lost a lease, and are frozen or killed but may still write. Never waits. */
     void cancelFor(List<GuardedRun> runs) {
-        lost = inUse()
-                ? runs.stream()
-                        .flatMap(run -> run.getDatastoresList().stream())
-                        .distinct()
-                        .toList()
-                : List.of();
+        lost = runs.stream()
+                .flatMap(run -> run.getDatastoresList().stream())
+                .distinct()
+                .filter(this::cancels)
+                .toList();
         if (!lost.isEmpty()) {
             wake.release();
         }

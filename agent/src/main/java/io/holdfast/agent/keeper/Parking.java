@@ -132,9 +132,10 @@ final class Parking {
 
     private boolean provable(GuardedRun run) {
         List<String> others = new ArrayList<>(run.getDatastoresList());
-        if (nfs.inUse() || parked(run)) {
-            nfs.among(run.getDatastoresList()).forEach(export -> others.remove(export.getDatastoreId()));
-        }
+        nfs.among(run.getDatastoresList()).stream()
+                .map(Datastore::getDatastoreId)
+                .filter(id -> nfs.cancels(id) || parked(run))
+                .forEach(others::remove);
         return run.getProcess().getPid() != 0 && Drivers.writesNoFile(welcome.get(), others);
     }
 

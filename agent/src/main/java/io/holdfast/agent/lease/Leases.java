@@ -271,7 +271,7 @@ public final class Leases implements AutoCloseable {
     }
 
     /** The keeper has been told to cancel the NFS requests of a run that loses its lease. */
-    public boolean parksOnNfs() {
-        return keeper.board().agent().getParksOnNfs();
+    public boolean parksOnNfs(String datastoreId) {
+        return keeper.board().agent().getCancellableExportsList().contains(datastoreId);
     }
 }

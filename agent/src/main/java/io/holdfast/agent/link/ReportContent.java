@@ -58,7 +58,7 @@ public final class ReportContent {
             LeaseStatus.Builder status = lease.status();
             status.setSeeksStrangers(lease.strangers().seeking());
             space.addTo(status);
-            status.setUnboundedWrites(status.getUnboundedWrites() && !leases.parksOnNfs());
+            status.setUnboundedWrites(status.getUnboundedWrites() && !leases.parksOnNfs(status.getDatastoreId()));
             List<Observation> observations = lease.observer().observations();
             observations.stream()
                     .map(Observation::readNanos)

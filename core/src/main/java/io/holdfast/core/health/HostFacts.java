@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param formerLease null: the host lives by the lease profile of its cluster
  * @param slotKey number of the oldest key whose seal counts on the host's lease slots; 0: slots without a seal count
  * @param granted a leader may have given it grants in this boot; stored before the first one
- * @param graced the same for grants with a grace, on shared paths
- * @param gracedOn the datastores on which a grace for a guest that is never parked may still hold
+ * @param graced as release 0.4.0 has stored it: a grace may hold on every shared path
+ * @param gracedOn the datastores on which a grant with a grace may still hold
  * @param cpu as it last told; null: it never has, or it emulates
  * @param cpuOfThisBoot it has told that since its last boot, which may have brought another kernel or microcode
  * @param architecture as in {@link Hello}
@@ -192,8 +192,8 @@ public record HostFacts(
                 pathPauseMillis);
     }
 
-    /** Of a host that gets grants, perhaps with a grace. */
-    public HostFacts withGrants(boolean grace) {
+    /** Of a host that gets grants. */
+    public HostFacts withGrants() {
         return new HostFacts(
                 host,
                 bootId,
@@ -208,7 +208,7 @@ public record HostFacts(
                 formerLease,
                 slotKey,
                 true,
-                grace,
+                graced,
                 gracedOn,
                 cpu,
                 cpuOfThisBoot,
@@ -217,6 +217,7 @@ public record HostFacts(
                 pathPauseMillis);
     }
 
+    /** With a grace on these datastores, and on no others. */
     public HostFacts withGracedOn(List<DatastoreId> other) {
         return new HostFacts(
                 host,
@@ -232,7 +233,7 @@ public record HostFacts(
                 formerLease,
                 slotKey,
                 granted,
-                graced,
+                false,
                 other,
                 cpu,
                 cpuOfThisBoot,

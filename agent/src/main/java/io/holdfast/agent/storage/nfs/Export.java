@@ -18,9 +18,9 @@ public record Export(String point, InetSocketAddress server) {
     private static final int EBUSY = 16;
     private static final int NFS_PORT = 2049;
 
-    /** Whether the agent mounts this datastore, with whatever version. */
-    public static boolean is(Datastore datastore) {
-        return datastore.getSharedPath().hasNfs();
+    /** Whether this datastore is a directory, which may lie on NFS. */
+    public static boolean mayBe(Datastore datastore) {
+        return datastore.hasSharedPath();
     }
 
     /** Whether this process can cancel requests and reset connections on this kernel. */
@@ -37,7 +37,7 @@ public record Export(String point, InetSocketAddress server) {
     /**
      * The exports of those of these datastores that are shared paths, and mounted.
      *
-     * @throws IOException also when one is not mounted by the agent, or not with version 3
+     * @throws IOException also when one does not lie on NFS 3
      */
     public static List<Export> of(List<Datastore> datastores) throws IOException {
         return datastores.stream().anyMatch(Datastore::hasSharedPath)
@@ -49,20 +49,22 @@ public record Export(String point, InetSocketAddress server) {
         List<Export> exports = new ArrayList<>();
         for (Datastore datastore : datastores) {
             SharedPath shared = datastore.getSharedPath();
-            if (shared.hasNfs()) {
-                Optional<Mount> mount = Mount.at(mountinfo, Path.of(shared.getPath()));
+            if (datastore.hasSharedPath()) {
+                // To follow a link could mean to ask the server.
+                Optional<Mount> mount = shared.hasNfs()
+                        ? Mount.at(mountinfo, Path.of(shared.getPath()))
+                        : Mount.in(mountinfo, shared.getPath());
                 if (mount.isPresent()) {
                     exports.add(new Export(mount.get().point(), serverOf(mount.get())));
                 }
-            } else if (datastore.hasSharedPath()) {
-                throw new IOException(shared.getPath() + " is not mounted by Holdfast");
             }
         }
         return exports;
     }
 
     private static InetSocketAddress serverOf(Mount mount) throws IOException {
-        if (!mount.options().contains("vers=3")
+        if (!mount.type().equals("nfs")
+                || !mount.options().contains("vers=3")
                 || mount.servers().isEmpty()
                 || mount.values("proto").stream().noneMatch(protocol -> protocol.startsWith("tcp"))) {
             throw new IOException(mount.point() + " is not mounted with NFS 3 over TCP");

@@ -1,20 +1,21 @@
 package io.holdfast.agent.storage.nfs;
 
+import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.KeeperStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Decides whether this host parks its guests on NFS. A cancellation hits every reader of a mount, and the leader counts
- * one grace for all shared paths of a host. So one answer holds for all of them.
- */
+/** Decides on which of its shared paths this host parks its guests, by cancelling their requests. */
 public final class NfsParking {
     private static final Logger LOG = LoggerFactory.getLogger(NfsParking.class);
     private static final long PERIOD_NANOS = 2_000_000_000L;
@@ -23,47 +24,75 @@ public final class NfsParking {
     private final Executor worker;
     private final ShortReads shortReads = new ShortReads();
     private final AtomicBoolean looking = new AtomicBoolean();
-    private volatile boolean possible;
+    private final Map<String, String> logged = new ConcurrentHashMap<>();
+    private volatile List<String> cancellable;
     private volatile long dueNanos;
-    private volatile String logged = "";
 
     /** @param before the answer of the former agent of this boot, which may have left guests to be parked */
-    public NfsParking(Path installedQemu, Executor worker, boolean before) {
+    public NfsParking(Path installedQemu, Executor worker, AgentStatus before) {
         this.installedQemu = installedQemu;
         this.worker = worker;
-        possible = before;
+        cancellable = before.getParksOnNfs() && before.getCancellableExportsCount() == 0
+                ? ids(sharedPaths(before.getWelcome().getDatastoresList()))
+                : before.getCancellableExportsList();
     }
 
-    /** Gives the latest answer, and never waits. */
-    public boolean possible(List<Datastore> datastores, List<Integer> qemus, boolean keeperCancels, long nowNanos) {
-        if (datastores.stream().noneMatch(Export::is)) {
-            possible = false;
+    /** The ids of those datastores. Gives the latest answer, and never waits. */
+    public List<String> cancellable(
+            List<Datastore> datastores, List<Integer> qemus, KeeperStatus keeper, long nowNanos) {
+        List<Datastore> shared = sharedPaths(datastores);
+        if (shared.isEmpty()) {
+            cancellable = List.of();
         } else if (nowNanos >= dueNanos && looking.compareAndSet(false, true)) {
             dueNanos = nowNanos + PERIOD_NANOS;
-            worker.execute(() -> look(datastores, qemus, keeperCancels));
+            worker.execute(() -> {
+                try {
+                    cancellable = ids(shared.stream()
+                            .filter(each -> parks(each, shared, qemus, keeper))
+                            .toList());
+                } finally {
+                    looking.set(false);
+                }
+            });
         }
-        return possible;
+        return cancellable;
     }
 
-    private void look(List<Datastore> datastores, List<Integer> qemus, boolean keeperCancels) {
+    private static List<Datastore> sharedPaths(List<Datastore> datastores) {
+        return datastores.stream().filter(Datastore::hasSharedPath).toList();
+    }
+
+    private static List<String> ids(List<Datastore> datastores) {
+        return datastores.stream().map(Datastore::getDatastoreId).toList();
+    }
+
+    private boolean parks(Datastore datastore, List<Datastore> all, List<Integer> qemus, KeeperStatus keeper) {
         try {
-            require(datastores, qemus, keeperCancels);
-            possible = true;
-            log("guests on NFS are parked when they lose a lease");
+            Export.of(List.of(datastore));
+            requireKeeper(all, keeper);
+            requireQemus(qemus);
+            log(datastore, "its guests are parked when they lose a lease");
+            return true;
         } catch (IOException e) {
-            possible = false;
-            log("guests on NFS can't be parked: " + e.getMessage());
-        } finally {
-            looking.set(false);
+            log(datastore, "its guests can't be parked: " + e.getMessage());
+            return false;
         }
     }
 
-    private void require(List<Datastore> datastores, List<Integer> qemus, boolean keeperCancels) throws IOException {
-        if (!keeperCancels) {
+    private static void requireKeeper(List<Datastore> all, KeeperStatus keeper) throws IOException {
+        if (!keeper.getCancelsNfs()) {
             throw new IOException(
                     "the lease keeper is an older one, or lacks CAP_SYS_ADMIN, or the kernel lacks CONFIG_INET_DIAG_DESTROY");
         }
-        Export.of(datastores);
+        if (!keeper.getCancelsEachExport()) {
+            Export.of(all);
+            if (!all.stream().allMatch(each -> each.getSharedPath().hasNfs())) {
+                throw new IOException("the lease keeper is an older one; type: systemctl restart holdfast-keeper");
+            }
+        }
+    }
+
+    private void requireQemus(List<Integer> qemus) throws IOException {
         if (!shortReads.repeatedBy(installedQemu)) {
             throw new IOException(installedQemu + " is too old; install the current QEMU of Debian 13");
         }
@@ -80,10 +109,9 @@ public final class NfsParking {
         }
     }
 
-    private void log(String state) {
-        if (!state.equals(logged)) {
-            logged = state;
-            LOG.info("{}", state);
+    private void log(Datastore datastore, String state) {
+        if (!state.equals(logged.put(datastore.getDatastoreId(), state))) {
+            LOG.info("{}: {}", datastore.getSharedPath().getPath(), state);
         }
     }
 }

@@ -3,7 +3,9 @@ package io.holdfast.agent.storage.nfs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.holdfast.protocol.agent.AgentStatus;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.KeeperStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -22,7 +24,7 @@ class NfsParkingTest {
     Path folder;
 
     private Datastore export() {
-        Datastore.Builder store = Datastore.newBuilder();
+        Datastore.Builder store = Datastore.newBuilder().setDatastoreId("export");
         store.getSharedPathBuilder().setPath(folder + "/store").getNfsBuilder().setServer("nas");
         return store.build();
     }
@@ -40,7 +42,21 @@ class NfsParkingTest {
 
     private boolean parks(String version, boolean keeperCancels, List<Integer> running, Datastore... stores)
             throws IOException {
-        return new NfsParking(qemu(version), Runnable::run, false).possible(List.of(stores), running, keeperCancels, 1);
+        KeeperStatus keeper =
+                KeeperStatus.newBuilder().setCancelsNfs(keeperCancels).build();
+        return !cancellable(version, keeper, running, stores).isEmpty();
+    }
+
+    private List<String> cancellable(String version, KeeperStatus keeper, List<Integer> running, Datastore... stores)
+            throws IOException {
+        return new NfsParking(qemu(version), Runnable::run, AgentStatus.getDefaultInstance())
+                .cancellable(List.of(stores), running, keeper, 1);
+    }
+
+    private static Datastore directory(String path) {
+        Datastore.Builder store = Datastore.newBuilder().setDatastoreId("directory");
+        store.getSharedPathBuilder().setPath(path);
+        return store.build();
     }
 
     @Test
@@ -69,17 +85,41 @@ class NfsParkingTest {
     }
 
     @Test
-    void soDoAnOlderKeeperAndAMountOfTheOperator() throws IOException {
-        Datastore.Builder other = Datastore.newBuilder();
-        other.getSharedPathBuilder().setPath("/mnt/other");
+    void anOlderKeeperParksOnAllSharedPathsOrOnNone() throws IOException {
         assertThat(parks("10.0.13", false, List.of(), export())).isFalse();
-        assertThat(parks("10.0.13", true, List.of(), export(), other.build())).isFalse();
+        assertThat(parks("10.0.13", true, List.of(), export(), directory(folder.toString())))
+                .isFalse();
+    }
+
+    @Test
+    void aDirectoryThatIsNotOnNfsChangesNothingForAnExport() throws IOException {
+        KeeperStatus keeper = KeeperStatus.newBuilder()
+                .setCancelsNfs(true)
+                .setCancelsEachExport(true)
+                .build();
+        assertThat(cancellable("10.0.13", keeper, List.of(), export(), directory(folder.toString())))
+                .containsExactly("export");
+    }
+
+    @Test
+    void aDirectoryInAMountOfTheOperatorIsAnExportToo() throws IOException {
+        List<Datastore> below = List.of(directory(folder + "/store/vms"));
+        assertThat(Export.of(below, mounted("vers=3,proto=tcp,addr=192.0.2.3")))
+                .containsExactly(new Export(folder + "/store", new InetSocketAddress("192.0.2.3", 2049)));
+        assertThatThrownBy(() -> Export.of(List.of(directory("/srv")), mounted("vers=3,proto=tcp,addr=192.0.2.3")))
+                .hasMessageContaining("NFS 3");
     }
 
     @Test
     void aNewAgentKeepsTheAnswerUntilItHasLooked() throws IOException {
-        assertThat(new NfsParking(qemu("10.0.13"), _ -> {}, true).possible(List.of(export()), List.of(), true, 1))
-                .isTrue();
+        AgentStatus.Builder released = AgentStatus.newBuilder().setParksOnNfs(true);
+        released.getWelcomeBuilder().addDatastores(export());
+        for (AgentStatus.Builder before :
+                List.of(released, AgentStatus.newBuilder().addCancellableExports("export"))) {
+            NfsParking parking = new NfsParking(qemu("10.0.13"), _ -> {}, before.build());
+            assertThat(parking.cancellable(List.of(export()), List.of(), KeeperStatus.getDefaultInstance(), 1))
+                    .containsExactly("export");
+        }
     }
 
     @Test

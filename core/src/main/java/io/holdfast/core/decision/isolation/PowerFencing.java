@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Command;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.recovery.FailoverStory;
@@ -105,7 +106,7 @@ public final class PowerFencing {
     /** A hung host resets itself, and its lease expires as its wait ends, unless that lease has a grace. */
     private boolean fasterByPower(Datastore datastore) {
         return patience.switchedOffAtOnce()
-                || (!locksOut(datastore) && (!patience.hangs() || Grants.graceMillis(turn, host, datastore.id()) > 0));
+                || (!locksOut(datastore) && (!patience.hangs() || Graces.millis(turn, host, datastore.id()) > 0));
     }
 
     private boolean waitedFor(List<VmId> passed, Predicate<Vm> hit) {
@@ -136,9 +137,8 @@ public final class PowerFencing {
 
     /** An expiry is not overdue on a datastore that nobody reads: it may be about to come back. */
     private boolean expires(Datastore datastore) {
-        long overdueMillis = LeaseInForce.of(turn, host).expiryMillis()
-                + Grants.graceMillis(turn, host, datastore.id())
-                + OVERDUE_MILLIS;
+        long overdueMillis =
+                LeaseInForce.of(turn, host).expiryMillis() + Graces.millis(turn, host, datastore.id()) + OVERDUE_MILLIS;
         return datastore.expirySuffices()
                 && (IsolationProofs.watchdogCounts(turn, host)
                         || turn.settings().acceptLeaseWithoutWatchdog())

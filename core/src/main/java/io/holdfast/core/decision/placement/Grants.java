@@ -10,11 +10,8 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.LeaderInstant;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.health.Report;
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
-import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Recovery;
@@ -26,8 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +36,6 @@ public final class Grants {
     /** A run that has lost its storage and has not died by then hangs in the kernel. Only the watchdog ends it. */
     private static final long STUCK_MILLIS = 10_000;
 
-    /**
-     * A lost lease ends the guests that can't be parked: those whose writes the kernel keeps, with a shared disk or
-     * with a device. So a grant for their lease holds so much longer. Later versions must count with at least this time
-     * for {@link HostFacts#graced} and {@link HostFacts#gracedOn}.
-     */
-    public static final int GRACE_MILLIS = 30_000;
-
     private Grants() {}
 
     /** Answers a report. An older agent gets no answer, but its renewals count. */
@@ -56,25 +44,21 @@ public final class Grants {
         if (facts == null) {
             return;
         }
-        if (facts.granted()
-                || (report.leases().stream().anyMatch(lease -> lease.legs().two()) && noOlderAgent(turn))) {
-            boolean grace = gracesSharedPaths(turn, facts, report);
-            if (!facts.granted() || grace != facts.graced()) {
-                facts = facts.withGrants(grace);
-                turn.put(facts);
-            }
+        if (!facts.granted()
+                && report.leases().stream().anyMatch(lease -> lease.legs().two())
+                && noOlderAgent(turn)) {
+            facts = facts.withGrants();
+            turn.put(facts);
         }
         Map<DatastoreId, Integer> graces = new TreeMap<>();
         List<LeaseGeneration> leases = new ArrayList<>();
-        Set<DatastoreId> needGrace = ofGuestsNeverParked(turn, facts, report);
+        Set<DatastoreId> needGrace = Graces.needed(turn, host, report);
         for (LeaseStatus lease : report.leases()) {
             boolean granted = facts.granted() && lease.held() && lease.legs().two() && !withheld(turn, facts, lease);
             if (granted) {
                 leases.add(new LeaseGeneration(lease.datastore(), lease.generation()));
-                boolean needed = needGrace.contains(lease.datastore());
-                storeGrace(turn, host, lease.datastore(), needed);
-                if (needed || (lease.legs().unboundedWrites() && onNetworkFileSystem(turn, host, lease.datastore()))) {
-                    graces.put(lease.datastore(), GRACE_MILLIS);
+                if (needGrace.contains(lease.datastore())) {
+                    graces.put(lease.datastore(), Graces.MILLIS);
                 }
             }
             // A renewal counts too: the first write of a generation may have stood still for E before it was repeated.
@@ -82,95 +66,10 @@ public final class Grants {
                 turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos());
             }
         }
+        Graces.store(turn, host, graces.keySet());
         if (report.knowsGrants()) {
             turn.commands.add(new Command.Grant(
                     turn.epoch(), host, turn.nanos(), facts.bootId(), report.sentNanos(), leases, graces));
-        }
-    }
-
-    /** It ends when the host parks its guests there, and every grant that had it has expired. */
-    private static boolean gracesSharedPaths(StepDraft turn, HostFacts facts, Report report) {
-        HostId host = facts.host();
-        if (report.leases().stream()
-                .anyMatch(lease -> lease.held() && lease.legs().unboundedWrites())) {
-            turn.leases = turn.leases.withGrace(host.value(), turn.nanos());
-            return true;
-        }
-        if (!facts.graced()) {
-            return false;
-        }
-        long sinceMillis = turn.now.millisSince(turn.leases.gracedNanos(host.value()));
-        if (deniesParking(report) || sinceMillis <= graceMillis(turn, host) + LeaseInForce.of(turn, host).expiryMillis()) {
-            return true;
-        }
-        // The end of the grace counts as a grant for each lease, also for one that is not renewed. Otherwise a read
-        // that was made while the grace still held could prove an expiry without it.
-        for (LeaseStatus lease : report.leases()) {
-            turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos());
-        }
-        return false;
-    }
-
-    private static boolean deniesParking(Report report) {
-        return report.leases().stream().anyMatch(lease -> lease.legs().unboundedWrites());
-    }
-
-    /** On this host, the loss of any of its leases ends this VM's guest. */
-    public static boolean neverParked(StepDraft turn, HostId host, Vm vm) {
-        return vm.sharesDisks()
-                || vm.hasPassthrough()
-                || vm.writableDatastores().stream()
-                        .anyMatch(each -> onNetworkFileSystem(turn, host, each) && !parksThere(turn, host, each));
-    }
-
-    /**
-     * It parks there, or may. Only its own report can deny that: a stored grace outlasts the time in which the host
-     * could not park.
-     */
-    private static boolean parksThere(StepDraft turn, HostId host, DatastoreId id) {
-        HostHealth health = turn.health(host);
-        return !(health.report() instanceof Report report)
-                || (health.lease(id) instanceof LeaseStatus lease && lease.legs().two() && !deniesParking(report));
-    }
-
-    /** Their leases, but for those on a network file system, which always have the grace. */
-    private static Set<DatastoreId> ofGuestsNeverParked(StepDraft turn, HostFacts facts, Report report) {
-        HostId host = facts.host();
-        // This runs for each report, and most hosts can have no such lease.
-        if (report.leases().stream().allMatch(lease -> lease.legs().unboundedWrites())
-                || (!facts.graced()
-                        && turn.stored().sharing().isEmpty()
-                        && turn.host(host).deviceLabels().isEmpty())) {
-            return Set.of();
-        }
-        Set<DatastoreId> datastores = new TreeSet<>();
-        for (VmId id : turn.liveOn(host)) {
-            if (turn.vms().get(id) instanceof Vm vm && neverParked(turn, host, vm)) {
-                turn.liveHere(id, host).generations().forEach(lease -> datastores.add(lease.datastore()));
-            }
-        }
-        report.leases().stream()
-                .filter(lease -> lease.legs().unboundedWrites())
-                .forEach(lease -> datastores.remove(lease.datastore()));
-        return datastores;
-    }
-
-    /** Every leader counts with a grace from before its first grant, until a plain grant outlasts the last one. */
-    private static void storeGrace(StepDraft turn, HostId host, DatastoreId datastore, boolean needed) {
-        HostFacts facts = Objects.requireNonNull(turn.facts().get(host));
-        boolean stored = facts.gracedOn().contains(datastore);
-        if (needed) {
-            turn.leases = turn.leases.withGrace(HostCapacity.key(host, datastore), turn.nanos());
-            if (!stored) {
-                turn.put(facts.withGracedOn(Stream.concat(facts.gracedOn().stream(), Stream.of(datastore))
-                        .toList()));
-            }
-        } else if (stored
-                && turn.now.millisSince(turn.leases.gracedNanos(HostCapacity.key(host, datastore)))
-                        > graceMillis(turn, host)) {
-            turn.put(facts.withGracedOn(facts.gracedOn().stream()
-                    .filter(each -> !each.equals(datastore))
-                    .toList()));
         }
     }
 
@@ -192,7 +91,7 @@ public final class Grants {
         String boot = Objects.requireNonNull(turn.health(host).hello()).bootId();
         // Noted for the stored boot only: a grant to a later one would pass for a sign that the stored one lives.
         if (turn.facts().get(host) instanceof HostFacts facts && facts.bootId().equals(boot)) {
-            turn.put(facts.withGrants(facts.graced()));
+            turn.put(facts.withGrants());
             leases.forEach(lease -> turn.leases = turn.leases.withGrant(host, lease.datastore(), turn.nanos()));
         }
         turn.commands.add(new Command.Grant(
@@ -268,38 +167,10 @@ public final class Grants {
         return given(turn, host) && turn.nanos() - turn.leases.grantedNanos(host) < MILLI * millis;
     }
 
-    /** By how much a grant for this lease may outlast F. */
-    public static long graceMillis(StepDraft turn, HostId host, DatastoreId id) {
-        return onNetworkFileSystem(turn, host, id)
-                        || (turn.facts().get(host) instanceof HostFacts facts
-                                && facts.gracedOn().contains(id))
-                ? graceMillis(turn, host)
-                : 0;
-    }
-
-    /** The host may reach this datastore by a network file system. */
-    private static boolean onNetworkFileSystem(StepDraft turn, HostId host, DatastoreId id) {
-        return turn.datastores().get(id) instanceof Datastore datastore
-                && datastore.location() instanceof Datastore.Location.SharedPath
-                && turn.facts().get(host) instanceof HostFacts facts
-                && facts.graced();
-    }
-
-    /** The same for any lease of the host. It includes the errors of two clocks. */
-    public static long graceMillis(StepDraft turn, HostId host) {
-        HostFacts facts = turn.facts().get(host);
-        return facts != null && (facts.graced() || !facts.gracedOn().isEmpty()) ? GRACE_MILLIS + drift(turn, host) : 0;
-    }
-
-    private static long drift(StepDraft turn, HostId host) {
-        long ppm = LeaseInForce.of(turn, host).clockRateErrorPpm();
-        return Math.ceilDiv(2 * ppm * GRACE_MILLIS, 1_000_000 - ppm);
-    }
-
     /** A grant may still carry a lease of the host, whatever its slots show. */
     public static boolean mayCarry(StepDraft turn, HostId host) {
         int lossMillis = LeaseInForce.of(turn, host).lossMillis();
-        return within(turn, host, lossMillis + graceMillis(turn, host))
+        return within(turn, host, lossMillis + Graces.millis(turn, host))
                 || (turn.databaseIsOld()
                         && parks(turn, host)
                         && turn.now.millisSince(turn.health(host).heardNanos()) < lossMillis);
@@ -310,7 +181,7 @@ public final class Grants {
      * still under grants, a copy of the machine can take it.
      */
     public static boolean mayWrite(StepDraft turn, HostId host) {
-        return within(turn, host, LeaseInForce.of(turn, host).expiryMillis() + graceMillis(turn, host));
+        return within(turn, host, LeaseInForce.of(turn, host).expiryMillis() + Graces.millis(turn, host));
     }
 
     /**
@@ -332,7 +203,7 @@ public final class Grants {
         return seen.readNanos() - granted
                 >= MILLI
                         * (expiryMillis
-                                + graceMillis(turn, host, seen.observation().datastore()));
+                                + Graces.millis(turn, host, seen.observation().datastore()));
     }
 
     /** The pause of the storage that the guests of these hosts outlast while a manager leads, in milliseconds. */

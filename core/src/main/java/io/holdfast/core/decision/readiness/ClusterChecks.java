@@ -2,7 +2,7 @@ package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
-import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.decision.recovery.FileLockOut;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.HostId;
@@ -82,7 +82,7 @@ final class ClusterChecks {
         List<String> members =
                 turn.stored().sharing().values().stream().map(Vm::name).toList();
         if (!members.isEmpty()) {
-            long seconds = (turn.settings().lease().lossMillis() + Grants.GRACE_MILLIS) / 1000;
+            long seconds = (turn.settings().lease().lossMillis() + Graces.MILLIS) / 1000;
             lines.add(line(
                     Topic.PATIENCE,
                     Mark.OK,

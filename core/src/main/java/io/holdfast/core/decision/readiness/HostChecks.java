@@ -5,6 +5,7 @@ import io.holdfast.core.decision.isolation.IsolationProofs;
 import io.holdfast.core.decision.isolation.SignsOfLife;
 import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.Emulation;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LeaseInForce;
@@ -230,7 +231,7 @@ final class HostChecks {
                         hasOtherKinds() ? Mark.WARNING : Mark.OK,
                         Finding.LEASE_NO_PARKING,
                         turn.name(datastore),
-                        seconds(times.lossMillis() + Grants.GRACE_MILLIS));
+                        seconds(times.lossMillis() + Graces.MILLIS));
                 return;
             }
         }

@@ -2,7 +2,7 @@ package io.holdfast.core.decision.readiness;
 
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
-import io.holdfast.core.health.HostFacts;
+import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Vm;
@@ -55,6 +55,9 @@ final class PassthroughCheck {
     private static boolean waitsForTheMemory(StepDraft turn, DatastoreId id) {
         return turn.datastores().get(id) instanceof Datastore store
                 && store.location() instanceof Datastore.Location.SharedPath shared
-                && (shared.nfs() == null || turn.facts().values().stream().anyMatch(HostFacts::graced));
+                && turn.health.values().stream()
+                        .anyMatch(health -> health.lease(id) instanceof LeaseStatus lease
+                                && ((shared.nfs() == null && lease.nfs() == null)
+                                        || lease.legs().unboundedWrites()));
     }
 }

@@ -14,7 +14,7 @@ import io.holdfast.core.Step;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.TimelineEntry;
 import io.holdfast.core.decision.Core;
-import io.holdfast.core.decision.placement.Grants;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.guests.Probe;
 import io.holdfast.core.guests.ProbeSight;
@@ -220,7 +220,7 @@ public final class WhatIf {
         StepDraft turn = new StepDraft(state, now());
         long expiry = 0;
         for (HostId host : state.hosts().keySet()) {
-            expiry = Math.max(expiry, LeaseInForce.of(turn, host).expiryMillis() + Grants.graceMillis(turn, host));
+            expiry = Math.max(expiry, LeaseInForce.of(turn, host).expiryMillis() + Graces.millis(turn, host));
         }
         long calm = CALM_MILLIS + Math.max(expiry, waitMillis) + settings.silenceNanos() / 1_000_000;
         busyMillis = millis;

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.recovery;
 import static java.util.Objects.requireNonNull;
 
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.VmGroups;
 import io.holdfast.core.health.Evidence;
@@ -132,7 +133,7 @@ public final class Gate {
     public static boolean endsWithItsLease(StepDraft turn, Placement run) {
         return !turn.placement(run.vm()).servingHost().equals(run.host())
                 || DiskWork.underWay(turn, run.vm())
-                || Grants.neverParked(turn, run.host(), turn.vm(run.vm()))
+                || Graces.neverParked(turn, run.host(), turn.vm(run.vm()))
                 || !Grants.parks(turn, run.host());
     }
 

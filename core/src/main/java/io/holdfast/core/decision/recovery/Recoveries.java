@@ -6,6 +6,7 @@ import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.ClusterCpus;
 import io.holdfast.core.decision.placement.DeviceStock;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.health.EndCause;
@@ -248,7 +249,7 @@ public final class Recoveries {
             return false;
         }
         HostId host = turn.placement(recovery.vm()).servingHost();
-        long expiry = LeaseInForce.of(turn, host).expiryMillis() + Grants.graceMillis(turn, host);
+        long expiry = LeaseInForce.of(turn, host).expiryMillis() + Graces.millis(turn, host);
         return !Grants.within(turn, host, expiry + PROOF_SLACK_MILLIS);
     }
 

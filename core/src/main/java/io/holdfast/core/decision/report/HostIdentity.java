@@ -5,6 +5,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.placement.Graces;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.decision.placement.Strangers;
@@ -93,7 +94,7 @@ public final class HostIdentity {
                 && turn.nanos() - granted
                         < (booted
                                 ? renewedWithinNanos(turn, host)
-                                : expiryNanos(turn, host) + 1_000_000L * Grants.graceMillis(turn, host));
+                                : expiryNanos(turn, host) + 1_000_000L * Graces.millis(turn, host));
     }
 
     /** An agent reads the host's slot and does not report it: it would, if the slot stood still. */
