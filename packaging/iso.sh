@@ -41,7 +41,10 @@ install -m 644 -t "$system/etc/systemd/system" "$parts/holdfast-first-boot.servi
 install -m 644 "$parts/initramfs-boot.sh" "$system/etc/initramfs-tools/scripts/holdfast"
 printf '%s\n' isofs loop squashfs overlay >>"$system/etc/initramfs-tools/modules"
 echo RESUME=none >"$system/etc/initramfs-tools/conf.d/resume"
-install -D -m 644 /dev/stdin "$system/etc/default/grub.d/holdfast.cfg" <<<'GRUB_CMDLINE_LINUX="console=ttyS0,115200 console=tty0"'
+install -D -m 644 /dev/stdin "$system/etc/default/grub.d/holdfast.cfg" \
+  <<<'GRUB_CMDLINE_LINUX="$GRUB_CMDLINE_LINUX console=ttyS0,115200 console=tty0"'
+# Its hook would look at the processor of the machine that makes the ISO.
+echo AMD64UCODE_INITRAMFS=early >>"$system/etc/default/amd64-microcode"
 inside systemctl enable --quiet systemd-networkd holdfast-first-boot
 inside update-initramfs -c -k all
 # Or the first boot would make the caches of libraries and of the journal's texts again.

@@ -5,6 +5,7 @@ import base64
 import codecs
 import ipaddress
 import re
+import unicodedata
 from dataclasses import dataclass, field
 from typing import Callable
 
@@ -12,20 +13,27 @@ SHARED = "all"
 NETWORKS = ("management", "storage", "guest")
 NAME = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
 MAC = r"([0-9a-fA-F]{2}[:-]){5}[0-9a-fA-F]{2}"
+# Each method has its own length, so a hash that was cut off does not pass.
+HASH = r"\$5\$S\$H{43}|\$6\$S\$H{86}|\$y\$H+\$H*\$H{43}|\$2b\$\d\d\$H{53}".replace(
+    "S", r"(rounds=\d+\$)?[^$:\s]*").replace("H", "[./A-Za-z0-9]")
+
+# Gives the value in the form in which it is used, or raises ValueError with the form that it must have.
+Check = Callable[[str], str]
 
 
 class Refusal(Exception):
     """Says what is wrong, and what to do. No disk has been changed."""
 
 
-def matching(pattern: str, form: str) -> Callable[[str], None]:
-    def check(value: str) -> None:
+def matching(pattern: str, form: str) -> Check:
+    def check(value: str) -> str:
         if not re.fullmatch(pattern, value):
             raise ValueError(form)
+        return value
     return check
 
 
-def host_address(value: str) -> None:
+def host_address(value: str) -> str:
     form = "an IPv4 address with the length of its prefix, such as 10.77.1.11/24"
     try:
         address = ipaddress.IPv4Interface(value)
@@ -33,17 +41,21 @@ def host_address(value: str) -> None:
         raise ValueError(form) from None
     if address.ip in (address.network.network_address, address.network.broadcast_address):
         raise ValueError(form)
+    return address.with_prefixlen
 
 
-def addresses(value: str) -> None:
+def addresses(value: str) -> str:
     try:
-        for word in words(value):
-            ipaddress.IPv4Address(word)
+        return " ".join(str(ipaddress.IPv4Address(word)) for word in words(value))
     except ValueError:
         raise ValueError("IPv4 addresses without a prefix length, such as 10.77.1.1") from None
 
 
-def public_key(value: str) -> None:
+def public_keys(value: str) -> str:
+    return "\n".join(map(public_key, re.split(r"[\s,]+(?=(?:ssh|ecdsa|sk)-\S+ +AAAA)", value)))
+
+
+def public_key(value: str) -> str:
     """A key that was cut off would lock root out. Each field of a whole one has its length before it."""
     found = re.fullmatch(r"(?:ssh|ecdsa|sk)-\S+ +(AAAA[A-Za-z0-9+/]+=*)( .*)?", value)
     rest = base64.b64decode(found[1]) if found and len(found[1]) % 4 == 0 else b""
@@ -52,12 +64,14 @@ def public_key(value: str) -> None:
         rest, fields = rest[end:], fields + 1
     if rest or fields < 2:
         raise ValueError("the whole line of a public ssh key")
+    return value
 
 
-def number(least: int, most: int) -> Callable[[str], None]:
-    def check(value: str) -> None:
+def number(least: int, most: int) -> Check:
+    def check(value: str) -> str:
         if not re.fullmatch(r"[0-9]{1,5}", value) or not least <= int(value) <= most:
             raise ValueError(f"a number from {least} to {most}")
+        return str(int(value))
     return check
 
 
@@ -66,13 +80,13 @@ def words(value: str) -> list[str]:
 
 
 ADAPTERS = matching(r"\w[\w.:\s,-]*", "names or MAC addresses of network adapters")
-CHECKS: dict[str, Callable[[str], None]] = {
+CHECKS: dict[str, Check] = {
     "serial": matching(r".+", "the server's serial number"),
     "role": matching(r"manager|host|witness", "manager, host or witness"),
     "disk": matching(r".+", "the serial number of the system disk"),
     "erase": matching(r"yes|no", "yes or no"),
-    "password-hash": matching(r"\$(5|6|y|2b)\$[./A-Za-z0-9$=]{40,}", "what 'openssl passwd -6' prints"),
-    "ssh-key": public_key,
+    "password-hash": matching(HASH, "all that 'openssl passwd -6' prints"),
+    "ssh-key": public_keys,
     "management": host_address,
     "storage": host_address,
     "gateway": addresses,
@@ -107,18 +121,21 @@ class Server:
     def put(self, key: str, value: str, line: int = 0) -> None:
         if key not in CHECKS:
             raise Refusal(f"line {line}: there is no key '{key}'. Choose from: {', '.join(CHECKS)}")
-        if line and key in self.values:
+        if "\ufffd" in value:
+            raise Refusal(f"line {line}: {key} has a character that is no UTF-8. Save the file as UTF-8")
+        if line and key == "ssh-key":
+            value = f"{self.get(key)} {value}".replace("\n", " ").strip()
+        elif line and key in self.values:
             raise Refusal(f"line {line}: '{key}' stands in line {self.lines[key]} already. "
                           "Remove one of them, or begin the next server with its [NAME]")
         if key in ("role", "erase", "bond") or (key == "guest-adapters" and value.lower() == "none"):
             value = value.lower()
         self.lines[key] = line
         try:
-            CHECKS[key](value)
+            self.values[key] = CHECKS[key](value)
         except ValueError as form:
             shown = "wrong" if key == "password-hash" else f"'{value}'"
             raise self.refuse(key, f"{key} is {shown}, but must be {form}") from None
-        self.values[key] = value
 
     def check(self) -> None:
         for key in ("disk", "management", "management-adapters"):
@@ -145,12 +162,20 @@ def decode(content: bytes) -> str:
     return content.decode("utf-8-sig", "replace")
 
 
+def without_comment(line: str) -> str:
+    """Web pages leave invisible characters in what is copied from them. Windows separates addresses by semicolons."""
+    text = "".join(each for each in line.replace("\xa0", " ") if unicodedata.category(each) != "Cf")
+    if re.match(r"\s*(name|time)-server\s*=", text, re.IGNORECASE):
+        text = re.sub(r";(?=\s*\d+(\.\d+){3}\s*($|[;,#]))", " ", text)
+    return re.sub(r"(^|\s)[#;].*", "", text).strip()
+
+
 def read(content: bytes) -> list[Server]:
     """Checks the whole file, so that a mistake shows on the first server."""
     sections: dict[str, Server] = {}
     section = None
     for line, raw in enumerate(re.split(r"\r\n|\r|\n", decode(content)), 1):
-        text = re.sub(r"(^|\s)[#;].*", "", raw).replace("\xa0", " ").strip()
+        text = without_comment(raw)
         if heading := re.fullmatch(r"\[\s*(.*?)\s*]", text):
             name = heading[1].lower()
             if not re.fullmatch(NAME, name):

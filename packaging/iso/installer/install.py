@@ -32,6 +32,8 @@ def check(file: str) -> int:
         for server in servers:
             network.check(server)
         print("The file is in order. It names " + ", ".join(f"{s.name} ({s.get('role', 'host')})" for s in servers))
+        if sum(server.get("role") == "manager" for server in servers) > 1:
+            print("Warning: each manager begins a cluster of its own. For one cluster, give only one server that role")
         return 0
     except answers.Refusal as wrong:
         print(f"{file}: {wrong}", file=sys.stderr)

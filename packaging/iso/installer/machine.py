@@ -24,10 +24,16 @@ class Disk:
     size: int
     state: str
     labels: tuple[str, ...]
+    wwn: str = ""
+
+    def is_named(self, name: str) -> bool:
+        """All logical drives of some RAID controllers have one serial number, and differ only in their WWN."""
+        return name.lower() in (self.serial.lower(), self.wwn.lower())
 
     def __str__(self) -> str:
         holds = {"empty": "empty", "data": "has data"}.get(self.state, "can't be used")
-        return f"{self.path}  {self.size >> 30} GiB  {self.model}  serial {self.serial or 'unknown'}  {holds}"
+        names = f"serial {self.serial or 'unknown'}" + (f"  WWN {self.wwn}" if self.wwn else "")
+        return f"{self.path}  {self.size >> 30} GiB  {self.model}  {names}  {holds}"
 
 
 def ask(*command: str) -> str:
@@ -35,10 +41,12 @@ def ask(*command: str) -> str:
 
 
 def disks() -> list[Disk]:
-    listed = json.loads(ask("lsblk", "--json", "--tree", "--bytes", "--output", "PATH,TYPE,SERIAL,MODEL,SIZE,LABEL"))
+    columns = "PATH,TYPE,SERIAL,MODEL,SIZE,LABEL,WWN"
+    listed = json.loads(ask("lsblk", "--json", "--tree", "--bytes", "--output", columns))
     return [Disk(disk["path"], (disk["serial"] or "").strip(), (disk["model"] or "").strip(), disk["size"],
                  ask("sh", "-c", '. "$0"; disk_state "$1"', str(HERE / "ceph-host.sh"), disk["path"]),
-                 tuple(part["label"] for part in [disk, *disk.get("children", [])] if part["label"]))
+                 tuple(part["label"] for part in [disk, *disk.get("children", [])] if part["label"]),
+                 disk["wwn"] or "")
             for disk in listed["blockdevices"] if disk["type"] == "disk" and disk["size"]]
 
 
@@ -80,10 +88,11 @@ def answer_file() -> bytes | None:
 def system_disk(server: Server, found: list[Disk]) -> Disk:
     """Only the one disk that is named, and with data on it only if it may be erased."""
     name = server.get("disk")
-    named = [disk for disk in found if name.lower() == disk.serial.lower() or (not server.line and name == disk.path)]
+    named = [disk for disk in found if disk.is_named(name) or (not server.line and name == disk.path)]
     if len(named) != 1:
         listed = "".join(f"\n  {disk}" for disk in found)
-        raise server.refuse("disk", f"{len(named)} disks have the serial number '{name}'. Name one of these:{listed}")
+        raise server.refuse("disk", f"{len(named)} disks have the serial number '{name}'. "
+                                    f"Name one of these by its serial number or WWN:{listed}")
     disk = named[0]
     if disk.state not in ("empty", "data") or disk.size < LEAST_GIB << 30 or ANSWERS in map(str.upper, disk.labels):
         raise server.refuse("disk", f"{disk.path} is in use, not local, or below {LEAST_GIB} GiB. Name another")

@@ -38,7 +38,7 @@ def server(disks: list[Disk], adapters: dict[str, str]) -> Server:
     role = ask(answers, "role", "Role (manager, host, witness)", "manager" if name == "server1" else "host")
     print("Disks:" + "".join(f"\n  {disk}" for disk in disks))
     chosen = ask(answers, "disk", "System disk, such as /dev/sda")
-    if any(chosen in (disk.path, disk.serial) and disk.state == "data" for disk in disks):
+    if any((chosen == disk.path or disk.is_named(chosen)) and disk.state == "data" for disk in disks):
         ask(answers, "erase", f"{chosen} has data. Destroy it (yes, no)", "no")
     print("Network adapters:" + "".join(f"\n  {link}  {mac}" for link, mac in adapters.items()))
     shared = ask(answers, "management-adapters", "Management adapters; two make a bond", next(iter(adapters), ""))

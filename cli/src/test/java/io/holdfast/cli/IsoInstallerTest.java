@@ -23,12 +23,14 @@ class IsoInstallerTest {
                      ('a', 'FULL', 99, 'data', tuple(sys.argv[2:])), ('b', 'S64FNE0R800001', 99, 'empty', ()),
                      ('c', 'TWIN', 99, 'empty', ()), ('d', 'TWIN', 99, 'empty', ()), ('e', 'LUN', 99, 'unfit', ()),
                      ('f', 'TINY', 8, 'empty', ()), ('g', 'STICK', 64, 'data', ('HF-ANSWERS',))]]
+        disks[2] = machine.Disk('/dev/sdc', 'TWIN', 'RAID', 99 << 30, 'empty', (), '0x600508b1001c0001')
         adapters = {f'eno{n}': f'aa:00:00:00:00:0{n}' for n in range(1, 5)}
-        questions.password_hash = lambda: '$6$' + 'x' * 86
+        questions.password_hash = lambda: '$6$salt$' + 'x' * 86
         try:
             content = open(sys.argv[1], 'rb').read()
             server = answers.choose(answers.read(content), 'cz2100001') if content else questions.server(disks, adapters)
-            print('installs on', machine.system_disk(server, disks).path)
+            print('installs on', machine.system_disk(server, disks).path, 'for', server.get('ssh-key').split('\\n'))
+            print('asks', server.get('name-server'))
             for name, text in network.files(server, adapters).items():
                 print(name, *text.split())
         except answers.Refusal as refusal:
@@ -98,7 +100,8 @@ class IsoInstallerTest {
         S64FNE0R800001       | LUN                  | line 11: /dev/sde is in use, not local
         S64FNE0R800001       | TINY                 | line 11: /dev/sdf is in use, not local, or below 32 GiB
         S64FNE0R800001       | STICK                | line 11: /dev/sdg is in use
-        """)
+        gateway = 10.77.1.1  | password-hash = $6$salt$0123456789012345678901234567890123456789012345678901234567890 | line 6: password-hash is wrong
+            """)
     void aMistakeGetsItsLineAndItsReason(String right, String wrong, String refusal) throws Exception {
         assertThat(decide(example().replace(right, wrong))).contains(refusal);
     }
@@ -112,6 +115,46 @@ class IsoInstallerTest {
                 .replace("ed25519 ", "ed25519\u00a0");
 
         assertThat(decide(pasted.getBytes(StandardCharsets.UTF_16LE), "", "")).isEqualTo(decide(example()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10.77.1.11/24       | 10.77.1.11/255.255.255.0            | Address=10.77.1.11/24 Gateway
+            10.77.1.11/24       | 10.77.1.11/024                      | Address=10.77.1.11/24 Gateway
+            gateway = 10.77.1.1 | name-server = 10.77.1.2 ; 10.77.1.3 | asks 10.77.1.2 10.77.1.3
+            CZ2100001           | CZ210\u200b0001\u200e               | installs on /dev/sdb
+            S64FNE0R800001      | 0x600508B1001C0001                  | installs on /dev/sdc
+            """)
+    void whatWasParsedIsWhatIsUsed(String usual, String typed, String used) throws Exception {
+        assertThat(decide(example().replace(usual, typed))).contains(used);
+    }
+
+    @Test
+    void severalAdministratorsGetTheirKeys() throws Exception {
+        String line = example()
+                .lines()
+                .filter(each -> each.startsWith("ssh-key"))
+                .findFirst()
+                .orElseThrow();
+        String key = line.substring(line.indexOf("ssh-ed25519"));
+        for (String between : new String[] {", ", "\nssh-key = "}) {
+            assertThat(decide(example().replace(line, line + between + key + "2")))
+                    .contains("['" + key + "', '" + key + "2']");
+        }
+    }
+
+    @Test
+    void aValueInAnotherEncodingIsRefused() throws Exception {
+        byte[] saved =
+                example().replace("CZ2100001", "\u201cCZ2100001\u201d").getBytes(Charset.forName("windows-1252"));
+        assertThat(decide(saved, "", "")).contains("line 9: serial has a character that is no UTF-8");
+    }
+
+    @Test
+    void theCheckWarnsOfSeveralManagers() throws Exception {
+        assertThat(check(example())).doesNotContain("Warning");
+        assertThat(check(example().replace("gateway =", "role = manager\ngateway =")))
+                .contains("Warning: each manager");
     }
 
     @Test
@@ -142,6 +185,27 @@ class IsoInstallerTest {
         assertThat(decide(new byte[0], "holdfast-root", typed))
                 .contains("must be an IPv4 address with the length", "installs on /dev/sda")
                 .containsPattern("Name=vmbr0 .*Address=10.77.1.11/24");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0x5000 0x6000 | LABELONE system_id = "other"    | 1
+            0x5000 0x5000 | empty                           | 0
+            0x5000 0x6000 | LABELONE system_id = "holdfast" | 0
+            """)
+    void aDiskOnSasIsALunIfItHasTwoPathsOrADatastore(String allWwns, String content, int exitCode) throws Exception {
+        String script = """
+                . src/main/resources/io/holdfast/cli/ceph/ceph-host.sh
+                lsblk() { case $2$# in TRAN3) echo sas ;; WWN3) echo 0x5000 ;; *) printf '%s\\n' $WWNS ;; esac; }
+                is_lun "$0"
+                """;
+        ProcessBuilder shell = new ProcessBuilder(
+                "sh",
+                "-c",
+                script,
+                Files.writeString(folder.resolve("disk"), content).toString());
+        shell.environment().put("WWNS", allWwns);
+        assertThat(shell.start().waitFor()).isEqualTo(exitCode);
     }
 
     @Test

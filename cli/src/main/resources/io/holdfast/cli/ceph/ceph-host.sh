@@ -68,6 +68,14 @@ start() { # KIND NAME TEST...
 uuid_on() { head -c 59 "$1" | tail -c 36 | tr -dc 0-9a-f- | grep -xE '.{36}' || echo none; }
 folder_of() { grep -lsxF "$1" $lib/osd/ceph-*/fsid | sed 's,/fsid$,,'; }
 
+# lsblk calls the LUN of a SAS array "sas", as it does a local disk. LVM keeps its first list of volumes near the start.
+is_lun() { # DEVICE
+  wwn=$(lsblk -dnro WWN "$1")
+  lsblk -dnro TRAN "$1" | grep -qE 'iscsi|fc' ||
+    { [ -n "$wwn" ] && [ "$(lsblk -dnro WWN | grep -cxF "$wwn")" -gt 1 ]; } ||
+    { head -c 2048 "$1" | grep -aq LABELONE && head -c 1048576 "$1" | grep -aq 'system_id = "holdfast"'; }
+}
+
 disk_state() { # DISK
   [ -b "$1" ] || { echo missing; return; }
   device=$(readlink -f "$1")
@@ -75,8 +83,7 @@ disk_state() { # DISK
   size=$(blockdev --getsize64 "$device")
   edge=16777216
   if [ -n "$(folder_of "$uuid")" ]; then echo ours
-  elif ! lsblk -dnro TYPE "$device" | grep -qxE 'disk|loop' || lsblk -dnro TRAN "$device" | grep -qE 'iscsi|fc'; then
-    echo unfit
+  elif ! lsblk -dnro TYPE "$device" | grep -qxE 'disk|loop' || is_lun "$device"; then echo unfit
   elif [ "$size" -lt 5368709120 ] || [ "$(blockdev --getro "$device")" != 0 ]; then echo unfit
   # The kernel refuses O_EXCL while it uses the disk: mounts, swap, LVM, RAID, multipath. QEMU opens without it.
   elif ! perl -MFcntl -e 'sysopen(F, $ARGV[0], O_RDONLY | O_EXCL) or exit 1' "$device" ||
