@@ -11,6 +11,7 @@ import io.holdfast.cli.access.OpenIdCommands;
 import io.holdfast.cli.access.TokenCommands;
 import io.holdfast.cli.backup.BackupCommands;
 import io.holdfast.cli.client.Environment;
+import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.clusters.BalanceCommand;
 import io.holdfast.cli.clusters.ClusterCommands;
 import io.holdfast.cli.clusters.PolicyCommands;
@@ -114,8 +115,14 @@ public final class Main {
 
     /** Runs one command; its exit code. Nothing is kept between calls. */
     public static int run(Terminal terminal, PrintStream err, Environment environment, String... typed) {
-        List<String> arguments = ArgumentFiles.expanded(
-                List.of(typed), named -> commandLine(new Holdfast(terminal, environment), named));
+        List<String> arguments;
+        try {
+            arguments = ArgumentFiles.expanded(
+                    List.of(typed), named -> commandLine(new Holdfast(terminal, environment), named));
+        } catch (IOException unreadable) {
+            Terminal.plain(err).line("holdfast: " + unreadable.getMessage());
+            return ExitCode.USAGE;
+        }
         Holdfast root = new Holdfast(terminal, environment);
         CommandLine commandLine = commandLine(root, arguments);
         Failures failures = new Failures(root, err);

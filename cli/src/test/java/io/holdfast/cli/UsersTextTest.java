@@ -7,9 +7,11 @@ import io.holdfast.cli.client.Credentials;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,28 @@ class UsersTextTest {
 
         assertThat(sent("vm set a --notes " + named).path("notes").asText()).isEqualTo(named);
         assertThat(sent("vm set a --notes @@anna").path("notes").asText()).isEqualTo("@@anna");
+    }
+
+    @Test
+    void aFileOfArgumentsMeansWhatItSays() throws IOException {
+        Path file = folder.resolve("arguments");
+        for (String notes : List.of("\"Büro 财务\"", "\"Files in D:\\new\\table\"", "Ticket#4711", "Anna's")) {
+            for (Charset saved : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+                Files.writeString(file, "\uFEFF--notes " + notes + "\r\n# --contact nobody\r\n", saved);
+                JsonNode change = sent("vm set a @" + file);
+                assertThat(change.path("notes").asText()).isEqualTo(notes.replace("\"", ""));
+                assertThat(change.has("contact")).isFalse();
+            }
+        }
+    }
+
+    @Test
+    void aFileOfArgumentsInAnotherEncodingIsRefused() throws IOException {
+        Path file = Files.writeString(folder.resolve("arguments"), "--notes Köln", StandardCharsets.ISO_8859_1);
+        Run run = Run.of(server, "vm set a @" + file);
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("save it as UTF-8");
+        assertThat(server.requests()).isEmpty();
     }
 
     @Test
