@@ -9,6 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.yaml.snakeyaml.Yaml;
 
@@ -55,7 +57,39 @@ public final class ApiGenerator {
         for (Object path : map(document.get("paths")).values()) {
             map(path).values().forEach(operation -> source.append(operationClasses(map(operation))));
         }
-        return source.append("}\n").toString();
+        return source.append(queryParameters().indent(4)).append("}\n").toString();
+    }
+
+    private String queryParameters() {
+        StringBuilder cases = new StringBuilder();
+        map(document.get("paths"))
+                .forEach((path, operations) -> map(operations).forEach((method, operation) -> {
+                    String names = Stream.of(operations, operation)
+                            .flatMap(holder -> list(map(holder).get("parameters")).stream())
+                            .map(this::parameter)
+                            .filter(parameter -> "query".equals(parameter.get("in")))
+                            .map(parameter -> "\"" + parameter.get("name") + "\"")
+                            .collect(Collectors.joining(", "));
+                    if (map(operation).containsKey("responses") && !names.isEmpty()) {
+                        cases.append("case \"%s %s\" -> List.of(%s);\n"
+                                .formatted(method.toUpperCase(Locale.ROOT), path, names));
+                    }
+                }));
+        return """
+                /** The names of the query parameters of an operation, such as {@code GET /vms}. */
+                public static List<String> queryParameters(String operation) {
+                    return switch (operation) {
+                %s        default -> List.of();
+                    };
+                }
+                """.formatted(cases.toString().indent(8));
+    }
+
+    private Map<String, Object> parameter(Object entry) {
+        return map(entry).get("$ref") instanceof String reference
+                ? map(map(map(document.get("components")).get("parameters"))
+                        .get(reference.substring(reference.lastIndexOf('/') + 1)))
+                : map(entry);
     }
 
     /** A body without a schema of its own is named after its operation. */

@@ -70,6 +70,7 @@ import io.holdfast.manager.view.RestViews;
 import io.holdfast.manager.view.Sightings;
 import io.holdfast.manager.view.StoryView;
 import io.holdfast.manager.view.VmView;
+import io.holdfast.manager.vms.UniqueNames;
 import io.holdfast.manager.vsphere.ImportRecords;
 import io.holdfast.manager.work.Alarms;
 import io.holdfast.manager.work.SteadyClock;
@@ -211,7 +212,10 @@ public final class Manager implements AutoCloseable {
                 new OwnFiles(settings.state()),
                 this::webCertificateEnds));
         Folders folders = new Folders(ledger, this::epoch);
-        clusters.limitBy(folders::require);
+        clusters.limitBy((before, requests, after) -> {
+            new UniqueNames(clusters).require(before, requests);
+            folders.require(before, requests, after);
+        });
         FailoverRecords records =
                 new FailoverRecords(settings.state(), version(), settings.managerId(), secret.recordSeed());
         if (settings.failoverRecords()) {

@@ -115,8 +115,9 @@ class SignInTest {
                             .code())
                     .as("sent again")
                     .isEqualTo("sign-in-first");
-            String old = signature(key, "GET", "/api/v1/hosts?a=b", "", System.currentTimeMillis() - 180_000);
-            assertThat(anybody.get("/hosts?a=b", "Authorization", old).code()).isEqualTo("clocks-apart");
+            String old = signature(key, "GET", "/api/v1/hosts?limit=1", "", System.currentTimeMillis() - 180_000);
+            assertThat(anybody.get("/hosts?limit=1", "Authorization", old).code())
+                    .isEqualTo("clocks-apart");
         }
     }
 

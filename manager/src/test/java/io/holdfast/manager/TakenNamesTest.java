@@ -37,6 +37,28 @@ class TakenNamesTest extends BackupRoutesRig {
     }
 
     @Test
+    void anotherClusterDoesNotGiveTheNameOfAVmOut() {
+        send(201, "POST", "/clusters", "{'name': 'branch'}");
+        String vm =
+                "{'name': '%s', 'cluster': 'branch', 'cpuCores': 1, 'memoryBytes': 67108864, 'boot': {'kernel': '/k'}}";
+        assertThat(send(409, "POST", "/vms", vm.formatted("web")).path("code").asText())
+                .isEqualTo("name-taken");
+        send(201, "POST", "/vms", vm.formatted("shop"));
+        String shown = vm.replace("'name'", "'displayName'").formatted("Web!");
+        assertThat(send(201, "POST", "/vms", shown).path("name").asText()).isEqualTo("web-2");
+        send(409, "PATCH", "/vms/shop", "{'name': 'web'}");
+        send(200, "PATCH", "/vms/shop", "{'notes': 'as before'}");
+    }
+
+    @Test
+    void aMisspeltOrRepeatedFilterSelectsNothing() {
+        assertThat(manager.get("/vms?tag=web").status()).isEqualTo(200);
+        assertThat(manager.get("/vms?tags=web").code()).isEqualTo("parameter-unknown");
+        assertThat(manager.get("/vms?tag=web&tag=shop").code()).isEqualTo("parameter-twice");
+        send(400, "DELETE", "/vms/web?disk=true", "");
+    }
+
+    @Test
     void oneOfManyAtOnceGetsTheName() {
         List<Integer> statuses = IntStream.range(0, 8)
                 .parallel()

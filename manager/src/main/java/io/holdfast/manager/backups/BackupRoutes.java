@@ -254,10 +254,7 @@ public record BackupRoutes(
         String wished = displayName.isEmpty()
                 ? fields.text("name", "")
                 : DisplayNames.name(
-                        fields,
-                        "vm",
-                        Writes.id(context),
-                        loop.state().vms().values().stream().map(Vm::name));
+                        fields, "vm", Writes.id(context), tasks.vms().stream().map(Vm::name));
         String folder = fields.has("folder") ? Directory.destination(loop.state(), fields, "folder") : null;
         String disk = fields.text("disk", "");
         String datastore = fields.text("datastore", "");

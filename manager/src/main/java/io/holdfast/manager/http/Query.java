@@ -1,15 +1,21 @@
 package io.holdfast.manager.http;
 
+import io.holdfast.api.Api;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.store.TimelineQuery.Period;
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads numbers of a query. */
 public final class Query {
+    /** Any operation may bear it. */
+    private static final String EMERGENCY = "breakGlass";
+
     private static final int LIMIT = 100;
     private static final int MOST = 1000;
 
@@ -63,5 +69,25 @@ public final class Query {
             throw ProblemException.about("limit", ProblemText.PARAMETER, "limit", limit.toString(), "1 … " + MOST);
         }
         return limit.intValue();
+    }
+
+    /** This route, refusing what it would ignore: a misspelt filter must not select everything. */
+    static Handler checked(Route route, Handler handler) {
+        List<String> known = Api.queryParameters(route.method().name() + " " + route.path());
+        return context -> {
+            context.queryParamMap().forEach((name, values) -> {
+                if (!known.contains(name) && !name.equals(EMERGENCY)) {
+                    throw ProblemException.about(
+                            name,
+                            ProblemText.PARAMETER_UNKNOWN,
+                            name,
+                            known.isEmpty() ? "–" : String.join(", ", known));
+                }
+                if (values.size() > 1) {
+                    throw ProblemException.about(name, ProblemText.PARAMETER_TWICE, name);
+                }
+            });
+            handler.handle(context);
+        };
     }
 }

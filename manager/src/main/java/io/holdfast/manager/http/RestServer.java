@@ -103,8 +103,8 @@ public final class RestServer implements AutoCloseable {
             config.routes.before(door);
             config.routes.wsBeforeUpgrade(door);
             config.routes.ws(PREFIX + VIEWERS, screens::accept);
-            routes.forEach(route ->
-                    config.routes.addEndpoint(new Endpoint(route.method(), PREFIX + route.path(), gate.behind(route))));
+            routes.forEach(route -> config.routes.addEndpoint(
+                    new Endpoint(route.method(), PREFIX + route.path(), Query.checked(route, gate.behind(route)))));
             config.routes.addEndpoint(new Endpoint(
                     HandlerType.GET,
                     "/metrics",

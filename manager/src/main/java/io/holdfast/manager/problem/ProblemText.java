@@ -31,6 +31,8 @@ public enum ProblemText implements ProblemKind {
     FIELD_UNKNOWN(400),
     FIELD_VALUE(400),
     PARAMETER(400),
+    PARAMETER_UNKNOWN(400),
+    PARAMETER_TWICE(400),
     LOCATION(400),
     LOCAL_FOLDER(400),
     LOCATION_TAKEN(409),

@@ -42,6 +42,7 @@ import io.holdfast.manager.volumes.VolumeNames;
 import io.holdfast.manager.volumes.VolumeWorks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,6 +78,11 @@ public final class NewVm {
 
     /** @throws ProblemException a field is wrong, by itself */
     public NewVm(VmId id, Fields fields, State state) {
+        this(id, fields, state, List.of(state));
+    }
+
+    /** @param all the clusters whose names a derived name avoids */
+    NewVm(VmId id, Fields fields, State state, Collection<State> all) {
         this.id = id;
         origin = id.toString();
         this.state = state;
@@ -84,7 +90,8 @@ public final class NewVm {
                 fields,
                 "vm",
                 id.value(),
-                state.vms().values().stream()
+                all.stream()
+                        .flatMap(each -> each.vms().values().stream())
                         .filter(other -> !other.id().equals(id))
                         .map(Vm::name));
         String folder = folder(fields);

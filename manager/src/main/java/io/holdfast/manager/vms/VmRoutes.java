@@ -139,7 +139,7 @@ public final class VmRoutes {
     private void create(Context context, VmId id) {
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields, "folder");
-        NewVm asked = new NewVm(id, fields, loop.state());
+        NewVm asked = new NewVm(id, fields, loop.state(), clusters.states());
         fields.end();
         creations.finishLeftovers(context, loop, asked);
         Request.AddSnapshot snapshot = asked.snapshot();
@@ -167,7 +167,7 @@ public final class VmRoutes {
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields, "folder");
         State state = loop.state();
-        NewVm asked = new NewVm(new VmId(UUID.randomUUID().toString()), fields, state);
+        NewVm asked = new NewVm(new VmId(UUID.randomUUID().toString()), fields, state, clusters.states());
         fields.end();
         if (asked.needsKey()) {
             works.keys().requireReady();
