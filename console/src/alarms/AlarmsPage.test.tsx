@@ -51,7 +51,7 @@ describe("the page of alarms", () => {
     await press("Edit");
     type("Limit (%)", "70");
     await press("Save");
-    const body = { ...values, limit: 70, object: "h2" };
+    const body = { limit: 70, object: "h2" };
     await waitFor(() => expect(writes).toEqual([["PATCH /thresholds/host-cpu", body]]));
   });
 });

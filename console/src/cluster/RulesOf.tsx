@@ -107,7 +107,7 @@ export function RulesOf({ cluster, vm }: { cluster: string; vm?: string }) {
 }
 
 /** People choose a rule by site as a kind of its own. */
-export const kindOf = (rule: Rule): Rule["kind"] | "apart-sites" | "vm-site" =>
+export const kindOf = (rule: Schemas["Rule"]): Rule["kind"] | "apart-sites" | "vm-site" =>
   rule.bySite ? "apart-sites" : rule.sites?.length ? "vm-site" : rule.kind;
 
 function Members({ rule }: { rule: Rule }) {

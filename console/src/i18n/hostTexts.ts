@@ -100,8 +100,7 @@ export const hostEn = {
     freeze: "These are shut down, and stay off until the host has booted:",
     mayPowerOff: "These allow a power-off if they neither migrate nor shut down:",
     waits: "The work waits for a virtual machine that finds no other host.",
-    byHand:
-      "This only prepares the host. Its page tells you when to reboot it or switch it off.",
+    byHand: "This only prepares the host. Its page tells you when to reboot it or switch it off.",
     noRoom: "A virtual machine for which no other host has room is shut down instead of migrated.",
     paused: "HA is paused, so no virtual machine migrates until you resume it.",
   },

@@ -155,9 +155,7 @@ it("a change of the retention keeps the other figure", async () => {
   await screen.findByLabelText(/daily points/);
   type(/daily points/, "7");
   await press("Save");
-  await waitFor(() =>
-    expect(writes).toEqual([["PATCH /replica-retention", { hours: 48, days: 7, minutes: 30, budgetBytes: 5000000 }]]),
-  );
+  await waitFor(() => expect(writes).toEqual([["PATCH /replica-retention", { days: 7 }]]));
 });
 
 it("the report of a removed plan names who ordered the run", async () => {

@@ -31,7 +31,7 @@ class VmBackupRoutesTest extends BackupRoutesRig {
         assertThat(manager.get("/vms/copy").body().get("nics")).isNotEqualTo(original.get("nics"));
         send(202, "POST", restore, "{'disk': 'disk0'}");
 
-        send(204, "DELETE", "/vms/web", "");
+        send(204, "DELETE", "/vms/web?keepFirmware=false", "");
         agents.repository.slow = true;
         send(202, "POST", restore, "{}");
         send(409, "DELETE", NAS, "");

@@ -1,13 +1,13 @@
 package io.holdfast.agent.tracking;
 
 import io.holdfast.agent.backup.DirtyBitmaps.Node;
+import io.holdfast.agent.qemu.OneAtATime;
 import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
-import io.holdfast.agent.vm.OneAtATime;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.protocol.peer.TrackedDisk;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import io.holdfast.agent.passthrough.GivenDevice;
 import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.DrillDisks;
+import io.holdfast.agent.storage.drivers.FileOwners;
 import io.holdfast.agent.system.Architecture;
 import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.protocol.agent.Disk;
@@ -113,7 +114,7 @@ public final class Admission {
             checkNotEnded(localRun);
         }
         parts.drivers().reach(volumes, environment.datastores());
-        owners.handOver();
+        owners.handOver(FirmwareVolume::is);
         if (phase == RunJournal.Phase.STARTING) {
             parts.drivers().takeOver(start.getVmId(), volumes, environment.datastores());
             // Saved memory knows the disks at their former size.

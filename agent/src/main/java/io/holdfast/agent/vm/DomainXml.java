@@ -11,6 +11,7 @@ import io.holdfast.agent.storage.SharedDiskXml;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.DrillDisks;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.storage.drivers.FileOwners;
 import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcess.Placement;
 import io.holdfast.agent.vm.arm.Virt;

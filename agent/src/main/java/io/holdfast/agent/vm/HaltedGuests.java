@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import com.google.gson.JsonObject;
+import io.holdfast.agent.qemu.OneAtATime;
 import io.holdfast.agent.qemu.Qmp;
 import io.holdfast.agent.vm.Hypervisor.GuestState;
 import io.holdfast.agent.vm.Hypervisor.Pause;

@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm;
 
+import io.holdfast.agent.qemu.OneAtATime;
 import io.holdfast.agent.uefi.SecureBootKeys;
 import io.holdfast.agent.xml.Dom;
 import java.io.IOException;

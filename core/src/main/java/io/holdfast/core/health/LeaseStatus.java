@@ -1,6 +1,7 @@
 package io.holdfast.core.health;
 
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.volumes.LateWrites;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -333,7 +333,8 @@ public final class NoHarm implements Invariant {
                 Math.max(requestedAt, lostGuestAt.getOrDefault(debt.host().id, Long.MIN_VALUE)) >= debt.decided();
         for (SimHost other : world.hosts()) {
             overtaken |= other != debt.host()
-                    && latestNews(world, debt, other) >= debt.decided() - world.profile().lossNanos();
+                    && latestNews(world, debt, other)
+                            >= debt.decided() - world.profile().lossNanos();
         }
         if (!overtaken) {
             throw violated(debt.how() + ", and " + what);

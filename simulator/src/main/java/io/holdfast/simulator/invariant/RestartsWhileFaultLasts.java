@@ -81,8 +81,10 @@ public final class RestartsWhileFaultLasts implements Invariant {
                 }
                 down.unbroken = awaitsWake(world, vm.id()) ? 0 : down.unbroken;
                 if (++down.total > MOSTLY_DOWN_SECONDS || ++down.unbroken > DOWN_SECONDS) {
-                    throw violated(vm.id() + " has been down for " + (down.total + Math.min(down.awaitedHost, BOOT_SECONDS)) + " s beside a host that could run it: "
-                            + stored.recoveries().get(vm.id()));
+                    throw violated(
+                            vm.id() + " has been down for " + (down.total + Math.min(down.awaitedHost, BOOT_SECONDS))
+                                    + " s beside a host that could run it: "
+                                    + stored.recoveries().get(vm.id()));
                 }
             } else {
                 downtimes.remove(vm.id());
@@ -98,7 +100,8 @@ public final class RestartsWhileFaultLasts implements Invariant {
     }
 
     private static boolean awaitsHost(StoredState stored, VmId vm) {
-        return stored.hostWork().values().stream().anyMatch(work -> work.frozen().contains(vm));
+        return stored.hostWork().values().stream()
+                .anyMatch(work -> work.frozen().contains(vm));
     }
 
     /** Its storage is back, so the fault has a break. */

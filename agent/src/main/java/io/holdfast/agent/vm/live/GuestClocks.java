@@ -1,5 +1,6 @@
 package io.holdfast.agent.vm.live;
 
+import io.holdfast.agent.qemu.OneAtATime;
 import io.holdfast.agent.qemu.Qmp;
 import io.holdfast.agent.vm.GuestHeartbeats;
 import io.holdfast.agent.vm.Hypervisor;
@@ -7,7 +8,6 @@ import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRun.Transfer;
 import io.holdfast.agent.vm.LocalRuns;
-import io.holdfast.agent.vm.OneAtATime;
 import io.holdfast.agent.vm.StorageWaits;
 import io.holdfast.agent.vm.VmCommands;
 import java.time.Duration;

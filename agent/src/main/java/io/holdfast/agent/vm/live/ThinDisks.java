@@ -2,6 +2,7 @@ package io.holdfast.agent.vm.live;
 
 import com.google.gson.JsonObject;
 import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.qemu.OneAtATime;
 import io.holdfast.agent.qemu.Qmp;
 import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.storage.san.VolumeGroup;
@@ -10,7 +11,6 @@ import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRun.Phase;
 import io.holdfast.agent.vm.LocalRuns;
-import io.holdfast.agent.vm.OneAtATime;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.Now;
 import io.holdfast.core.State;
 import io.holdfast.core.StepDraft;
-import io.holdfast.core.health.LateWrites;
 import io.holdfast.core.health.LeaseStatus;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -11,6 +10,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.volumes.LateWrites;
 
 /**
  * Says where a start has an NFS server refuse the former writer of a file. The agent gives the files to a new group,

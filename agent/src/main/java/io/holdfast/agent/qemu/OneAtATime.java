@@ -1,4 +1,4 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.qemu;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,4 +1,4 @@
-package io.holdfast.core.health;
+package io.holdfast.core.volumes;
 
 /** What becomes of a write that a datastore, or the network before it, still holds when its writer has ended. */
 public enum LateWrites {

@@ -1,4 +1,4 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.storage.drivers;
 
 import static io.holdfast.agent.xml.Xml.element;
 
@@ -6,7 +6,6 @@ import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.WriterGroup;
-import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
@@ -15,12 +14,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Who gets the files of a run that is let in. A fresh start gives them to a new {@link WriterGroup} wherever that locks
  * the former writers out. The target of a live migration leaves such files alone: its QEMU has the source's group.
  */
-final class FileOwners {
+public final class FileOwners {
     private final WriterGroup group = WriterGroup.draw();
     private final List<Disk> lockedOut = new ArrayList<>();
     private final List<Disk> volumes;
@@ -28,7 +28,8 @@ final class FileOwners {
     private final Map<String, Datastore> datastores;
 
     /** The core's {@code FileLockOut} expects a lock-out on no more disks than these. */
-    FileOwners(StartVm start, List<Disk> volumes, boolean fresh, Map<String, Datastore> datastores) throws IOException {
+    public FileOwners(StartVm start, List<Disk> volumes, boolean fresh, Map<String, Datastore> datastores)
+            throws IOException {
         this.volumes = volumes;
         this.fresh = fresh;
         this.datastores = datastores;
@@ -47,7 +48,7 @@ final class FileOwners {
     }
 
     /** The part of the domain that puts QEMU into the group. */
-    Xml label() throws IOException {
+    public Xml label() throws IOException {
         return lockedOut.isEmpty()
                 ? Xml.NOTHING
                 : element("seclabel")
@@ -58,12 +59,12 @@ final class FileOwners {
     }
 
     /** When this returns, the servers have acknowledged each change. */
-    void handOver() throws IOException {
+    public void handOver(Predicate<Disk> isFirmware) throws IOException {
         for (Disk disk : volumes) {
             StorageDriver driver = driver(disk);
             if (lockedOut.contains(disk)) {
                 // QEMU must not read a firmware volume, which holds the secrets of a TPM.
-                (FirmwareVolume.is(disk) ? WriterGroup.draw() : group).take(driver.file(disk, datastores.values()));
+                (isFirmware.test(disk) ? WriterGroup.draw() : group).take(driver.file(disk, datastores.values()));
             } else if (fresh || driver.writerGroup(disk.getVolume()).isEmpty()) {
                 Drivers.handToQemu(disk, datastores);
             }
