@@ -101,6 +101,10 @@ final class Demo {
         table.print(terminal, "");
         terminal.line("");
         terminal.line(
+                "Ceph and NFS refuse a former writer. On single iSCSI LUNs a restart waits 30 s for its late writes.");
+        terminal.line("This lab's storage holds none, so that wait is set to 0 here.");
+        terminal.line("");
+        terminal.line(
                 "A host that has only lost its networks keeps its guests for 15 s, or for 60 s with a sign of life.");
     }
 
