@@ -1,8 +1,9 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { Alert, Button, Form, Input, InputNumber, Modal } from "antd";
+import { Alert, Button, Form, Input, Modal } from "antd";
 import { useRef, useState } from "react";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
 import { changedOf } from "../api/edits";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 
 type Wanted = Pick<Schemas["AuditSettings"], "retentionDays" | "syslog" | "authority">;

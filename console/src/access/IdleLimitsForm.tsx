@@ -1,8 +1,9 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { Alert, Button, Form, InputNumber } from "antd";
+import { Alert, Button, Form } from "antd";
 import { useRef } from "react";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
 import { changedOf } from "../api/edits";
+import { InputNumber } from "../common/InputNumber";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
 import "./access.css";

@@ -1,8 +1,9 @@
 import { useQuery } from "@tanstack/react-query";
-import { Button, Checkbox, Form, InputNumber, Table, type TableColumnsType } from "antd";
+import { Button, Checkbox, Form, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
 import { ObjectLink } from "./ObjectLink";

@@ -1,10 +1,11 @@
 import { useMutation } from "@tanstack/react-query";
-import { Alert, Button, Checkbox, Col, Form, type FormRule, Input, InputNumber, Modal, Row, Select } from "antd";
+import { Alert, Button, Checkbox, Col, Form, type FormRule, Input, Modal, Row, Select } from "antd";
 import { useState } from "react";
 import { Allowed } from "../access/Allowed";
 import { useOutcome } from "../actions";
 import { alertType, succeed, unwrap } from "../api/client";
 import { namesakeIn, pick, requireUnchanged } from "../api/edits";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { useText, type Word } from "./Listing";
 

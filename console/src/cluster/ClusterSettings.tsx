@@ -1,8 +1,9 @@
-import { Checkbox, Form, Input, InputNumber, Select } from "antd";
+import { Checkbox, Form, Input, Select } from "antd";
 import { useState } from "react";
 import { placeOf, useMay } from "../access/identity";
 import { client, type Schemas, unwrap } from "../api/client";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { nameRules } from "../common/names";
 import { ChangeButton, Lines, Panel } from "../common/Panel";
 import { useWords } from "../common/Words";

@@ -1,10 +1,11 @@
-import { Form, Input, InputNumber, Select } from "antd";
+import { Form, Input, Select } from "antd";
 import type { ReactNode } from "react";
 import { nameOf, useOutcome } from "../actions";
 import type { Schemas } from "../api/client";
 import { useLiveDatastores } from "../api/datastores";
 import { useLive } from "../api/store";
 import { FormDialog } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
 import { useDeviceLabels } from "../passthrough/labels";

@@ -1,5 +1,6 @@
 import { DeleteOutlined } from "@ant-design/icons";
-import { AutoComplete, Button, Form, Input, InputNumber, Select } from "antd";
+import { AutoComplete, Button, Form, Input, Select } from "antd";
+import { InputNumber } from "../common/InputNumber";
 import "./hosts.css";
 import { required } from "../common/FormDialog";
 import { useWords } from "../common/Words";

@@ -156,7 +156,7 @@ export function NetworkFields() {
                 <Input />
               </Form.Item>
               <Form.Item name={[name, "uplinks"]} label={words.t("hostPage.uplinks")}>
-                <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[",", " "]} />
+                <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[",", "，", " "]} />
               </Form.Item>
               <Button
                 type="text"

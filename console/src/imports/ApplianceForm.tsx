@@ -1,5 +1,6 @@
-import { Alert, Checkbox, Form, InputNumber, Select } from "antd";
+import { Alert, Checkbox, Form, Select } from "antd";
 import { useNetworks } from "../api/hosts";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { armFirmwares, firmwares } from "../vms/firmwares";

@@ -1,5 +1,6 @@
-import { Alert, Checkbox, Form, Input, InputNumber, Modal, Select } from "antd";
+import { Alert, Checkbox, Form, Input, Modal, Select } from "antd";
 import type { Schemas } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 
 export const roles = ["management", "storage", "migration", "guest"] as const;
@@ -90,7 +91,7 @@ function NetworkFields({ name }: { name: Role }) {
       {used ? (
         <div className="net-fields">
           <Form.Item name={[name, "adapters"]} label={words.t("hostNetworks.adapters")} rules={required}>
-            <Select mode="tags" tokenSeparators={[",", " "]} placeholder="eno1, eno2" notFoundContent={null} />
+            <Select mode="tags" tokenSeparators={[",", "，", " "]} placeholder="eno1, eno2" notFoundContent={null} />
           </Form.Item>
           <Form.Item name={[name, "vlan"]} label={words.t("hostNetworks.vlan")}>
             <InputNumber precision={0} />

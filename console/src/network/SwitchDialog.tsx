@@ -1,7 +1,8 @@
 import { ArrowUpOutlined, DeleteOutlined } from "@ant-design/icons";
-import { Alert, Button, Checkbox, Form, Input, InputNumber, Modal, Select } from "antd";
+import { Alert, Button, Checkbox, Form, Input, Modal, Select } from "antd";
 import type { ReactNode } from "react";
 import type { Schemas } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 
 type Definition = Schemas["SwitchDefinition"];
@@ -17,7 +18,7 @@ interface Props {
 }
 
 const required = [{ required: true }];
-const cards = <Select mode="tags" tokenSeparators={[",", " "]} placeholder="eno3, eno4" notFoundContent={null} />;
+const cards = <Select mode="tags" tokenSeparators={[",", "，", " "]} placeholder="eno3, eno4" notFoundContent={null} />;
 const ruleChoices = {
   action: ["allow", "deny"],
   direction: ["in", "out"],

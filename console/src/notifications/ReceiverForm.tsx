@@ -105,7 +105,7 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
         {kind === "mail" ? (
           <>
             <Form.Item name="to" label={words.t("notifications.to")} rules={needed}>
-              <Select mode="tags" tokenSeparators={[",", " "]} open={false} suffixIcon={null} />
+              <Select mode="tags" tokenSeparators={[",", "，", " "]} open={false} suffixIcon={null} />
             </Form.Item>
             <Form.Item name="from" label={words.t("notifications.from")} rules={needed}>
               <Input type="email" />

@@ -1,7 +1,8 @@
-import { AutoComplete, Form, InputNumber } from "antd";
+import { AutoComplete, Form } from "antd";
 import type { Action } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { FormDialog } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { nameRules } from "../common/names";
 import { someNames } from "../common/someNames";
 import { useWords } from "../common/Words";

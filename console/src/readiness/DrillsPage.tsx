@@ -1,6 +1,7 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { Alert, Button, Form, Input, InputNumber, Modal, Select, Skeleton } from "antd";
+import { Alert, Button, Form, Input, Modal, Select, Skeleton } from "antd";
 import { useState } from "react";
+import { InputNumber } from "../common/InputNumber";
 import "./readiness.css";
 import { Allowed } from "../access/Allowed";
 import { client, type Schemas, unwrap } from "../api/client";

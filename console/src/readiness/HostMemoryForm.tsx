@@ -1,10 +1,11 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { Alert, Button, Checkbox, Form, type FormRule, InputNumber, Modal } from "antd";
+import { Alert, Button, Checkbox, Form, type FormRule, Modal } from "antd";
 import { useState } from "react";
 import { useMay } from "../access/identity";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { requireUnchanged } from "../api/edits";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 
 type HostMemory = Schemas["HostMemory"];

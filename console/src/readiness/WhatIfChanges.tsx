@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
-import { Form, InputNumber, Select, Space } from "antd";
+import { Form, Select, Space } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 
 /** What the form holds of the changes. A field that was cleared is null or empty. */
@@ -49,7 +50,7 @@ export function WhatIfChanges({ cluster }: { cluster: string }) {
   return (
     <Space wrap size={[16, 0]} style={{ display: "flex" }}>
       <Form.Item {...field("apart")}>
-        <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[",", " "]} style={{ width: 240 }} />
+        <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[",", "，", " "]} style={{ width: 240 }} />
       </Form.Item>
       <Form.Item {...field("withoutRules")}>
         <Select

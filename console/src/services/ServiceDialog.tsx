@@ -1,8 +1,9 @@
-import { Form, Input, InputNumber, Radio, Select } from "antd";
+import { Form, Input, Radio, Select } from "antd";
 import { client, type Schemas, unwrap } from "../api/client";
 import { namesakeIn, onlyIfNew, requireUnchanged } from "../api/edits";
 import { useVm } from "../api/vms";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { nameRules } from "../common/names";
 import { VmSelect } from "../common/VmSelect";
 import { useWords } from "../common/Words";

@@ -1,7 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
-import { Alert, Form, Input, InputNumber, Select } from "antd";
+import { Alert, Form, Input, Select } from "antd";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { useCells } from "./cells";
 import type { DialogOf } from "./sites";

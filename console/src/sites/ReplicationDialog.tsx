@@ -1,11 +1,12 @@
 import { CloseOutlined } from "@ant-design/icons";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { AutoComplete, Button, Checkbox, Form, Input, InputNumber, Select, type SelectProps } from "antd";
+import { AutoComplete, Button, Checkbox, Form, Input, Select, type SelectProps } from "antd";
 import { useState } from "react";
 import { client, succeed, unwrap } from "../api/client";
 import { namesakeIn, onlyIfNew, pick, requireUnchanged } from "../api/edits";
 import { useNetworks } from "../api/hosts";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { type DialogOf, loadPlans, type Plan, useSites } from "./sites";
 

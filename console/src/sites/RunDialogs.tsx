@@ -1,7 +1,8 @@
-import { Alert, Checkbox, Form, Input, InputNumber, Table } from "antd";
+import { Alert, Checkbox, Form, Input, Table } from "antd";
 import { type ComponentType, type ReactNode, useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { PointField } from "../common/PointField";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";

@@ -1,9 +1,10 @@
-import { Button, Checkbox, Form, Input, InputNumber, Modal, Select } from "antd";
+import { Button, Checkbox, Form, Input, Modal, Select } from "antd";
 import { showDialog } from "../actions";
 import { client, unwrap } from "../api/client";
 import { onlyIfNew } from "../api/edits";
 import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { ShellLine } from "../common/ShellLine";
 import { useWords } from "../common/Words";
 import { type DialogOf, type Site, useSites } from "./sites";

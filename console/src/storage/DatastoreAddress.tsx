@@ -1,7 +1,8 @@
 import { useMutation } from "@tanstack/react-query";
-import { Alert, Checkbox, Form, Input, InputNumber, Modal, Select } from "antd";
+import { Alert, Checkbox, Form, Input, Modal, Select } from "antd";
 import { useOutcome } from "../actions";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { nfsVersions } from "./DatastoreDialog";
 

@@ -1,8 +1,9 @@
 import { useMutation } from "@tanstack/react-query";
-import { Alert, Checkbox, Form, Input, InputNumber, Modal, Radio, Select } from "antd";
+import { Alert, Checkbox, Form, Input, Modal, Radio, Select } from "antd";
 import { useOutcome } from "../actions";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
 import { useLive } from "../api/store";
+import { InputNumber } from "../common/InputNumber";
 import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
 import "./storage.css";

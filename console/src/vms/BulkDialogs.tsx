@@ -29,7 +29,7 @@ export function TagsDialog(props: DialogProps<Vm>) {
       }
     >
       <Form.Item name="addTags" label={words.t("list.addTags")} dependencies={["removeTags"]} rules={[oneIsNeeded]}>
-        <Select mode="tags" open={false} tokenSeparators={[",", " "]} />
+        <Select mode="tags" open={false} tokenSeparators={[",", "，", " "]} />
       </Form.Item>
       <Form.Item name="removeTags" label={words.t("list.removeTags")} extra={words.t("list.tagsMean")}>
         <Select mode="multiple" disabled={present.length === 0} options={present.map((value) => ({ value }))} />

@@ -1,5 +1,6 @@
-import { Form, InputNumber, Select } from "antd";
+import { Form, Select } from "antd";
 import type { Schemas } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Volume } from "../storage/volumes";

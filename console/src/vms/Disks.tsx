@@ -1,6 +1,7 @@
-import { Button, Checkbox, Form, InputNumber, Popconfirm, Radio, Select, Space, Table, Tag } from "antd";
+import { Button, Checkbox, Form, Popconfirm, Radio, Select, Space, Table, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { DatastoreLink } from "../common/links";
 import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";

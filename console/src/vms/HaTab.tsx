@@ -1,6 +1,7 @@
-import { Button, Checkbox, Form, InputNumber, Popconfirm, Select } from "antd";
+import { Button, Checkbox, Form, Popconfirm, Select } from "antd";
 import { useMay } from "../access/identity";
 import { RulesOf } from "../cluster/RulesOf";
+import { InputNumber } from "../common/InputNumber";
 import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";

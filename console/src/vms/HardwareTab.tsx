@@ -1,5 +1,6 @@
-import { Alert, Form, InputNumber } from "antd";
+import { Alert, Form } from "antd";
 import type { Schemas } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";

@@ -1,11 +1,12 @@
 import { PlusOutlined } from "@ant-design/icons";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { Alert, Button, Checkbox, Form, InputNumber, Modal, Select } from "antd";
+import { Alert, Button, Checkbox, Form, Modal, Select } from "antd";
 import { useState } from "react";
 import { may, useIdentity } from "../access/identity";
 import { nameOf, useOutcome } from "../actions";
 import { client, unwrap } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { EncryptedField } from "../encryption/EncryptedField";
 import { FolderSelect } from "../folders/FolderSelect";

@@ -1,7 +1,8 @@
 import { useQuery } from "@tanstack/react-query";
-import { Alert, Checkbox, Form, InputNumber, Radio, Select, Tag } from "antd";
+import { Alert, Checkbox, Form, Radio, Select, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { VmLink } from "../common/links";
 import { useWords } from "../common/Words";
 import { isShared } from "../storage/volumes";

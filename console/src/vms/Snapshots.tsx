@@ -1,9 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
-import { Alert, Button, Checkbox, Form, InputNumber, Space, Table, Tag } from "antd";
+import { Alert, Button, Checkbox, Form, Space, Table, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { refreshMillis } from "../api/vms";
 import { emptyText } from "../common/emptyText";
+import { InputNumber } from "../common/InputNumber";
 import { Panel } from "../common/Panel";
 import { PointField } from "../common/PointField";
 import { useWords } from "../common/Words";

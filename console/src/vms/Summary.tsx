@@ -189,7 +189,7 @@ export function NotesDialog(props: DialogProps<VmDetail>) {
       send={(vm, _, { tags: typed, ...texts }) => changeVm(vm.id, { ...texts, ...(typed && tagChange(typed)) })}
     >
       <Form.Item name="tags" label={words.t("vmCard.tags")}>
-        <Select mode="tags" open={false} tokenSeparators={[",", " "]} />
+        <Select mode="tags" open={false} tokenSeparators={[",", "，", " "]} />
       </Form.Item>
       <Form.Item name="contact" label={words.t("vmCard.contact")}>
         <Input maxLength={200} />

@@ -1,5 +1,6 @@
-import { Checkbox, Form, InputNumber } from "antd";
+import { Checkbox, Form } from "antd";
 import type { Schemas } from "../api/client";
+import { InputNumber } from "../common/InputNumber";
 import { useWords } from "../common/Words";
 import { SettingsForm } from "./SettingsForm";
 import { bytesOf, gib, mib } from "./sizes";

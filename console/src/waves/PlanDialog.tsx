@@ -1,8 +1,9 @@
-import { Checkbox, Form, Input, InputNumber, Select } from "antd";
+import { Checkbox, Form, Input, Select } from "antd";
 import { client, unwrap } from "../api/client";
 import { namesakeIn, onlyIfNew, requireUnchanged } from "../api/edits";
 import { useLive } from "../api/store";
 import { FormDialog, required } from "../common/FormDialog";
+import { InputNumber } from "../common/InputNumber";
 import { nameRules } from "../common/names";
 import { useWords } from "../common/Words";
 import { EncryptedField } from "../encryption/EncryptedField";
