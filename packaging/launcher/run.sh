@@ -54,8 +54,11 @@ train() {
   local module=$1 script=holdfast-$1 cache code=0
   [ "$module" != cli ] || script=holdfast
   cache=$HOLDFAST_HOME/$module/target/holdfast-$module.aot
-  if [ ! "$cache" -nt "$(module_jar "$module")" ] || [ ! "$cache" -nt "$JAVA_HOME/release" ]; then
+  # Java takes the cache of a checkout that was copied, and then refuses the classes of a sealed package.
+  if [ ! "$cache" -nt "$(module_jar "$module")" ] || [ ! "$cache" -nt "$JAVA_HOME/release" ] ||
+    [ "$(cat "$cache.made-in" 2>/dev/null)" != "$HOLDFAST_HOME" ]; then
     rm -f "$cache"
+    echo "$HOLDFAST_HOME" >"$cache.made-in"
     env "HOLDFAST_${module^^}_LIB=$(class_path "$module")" timeout 120 \
       sh "$HOLDFAST_HOME/$module/src/main/dist/$script" --train "$cache" >"$TOOLS/log/train-$module.log" 2>&1 </dev/null || code=$?
     # A run that timeout has ended (124) leaves a cache of nearly nothing, which would pass for a whole one.

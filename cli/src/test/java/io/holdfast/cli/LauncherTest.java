@@ -161,6 +161,19 @@ class LauncherTest {
     }
 
     @Test
+    void aCheckoutThatWasCopiedGetsItsOwnStartUpCache() throws Exception {
+        Files.createDirectories(folder.resolve("first/agent/target"));
+        Files.createDirectories(folder.resolve("log"));
+        String train = "TOOLS=$FOLDER JAVA_HOME=$FOLDER VERSION_READ=1; env() { echo $HOLDFAST_HOME >\"${*: -1}\"; };"
+                + " HOLDFAST_HOME=$FOLDER/first; train agent; cp -a $FOLDER/first $FOLDER/copy;"
+                + " HOLDFAST_HOME=$FOLDER/copy; train agent";
+
+        shell(Map.of("FOLDER", folder.toString()), train);
+
+        assertThat(folder.resolve("copy/agent/target/holdfast-agent.aot")).hasContent(folder + "/copy");
+    }
+
+    @Test
     void everyPackageHasReason() throws Exception {
         String lines = shell(Map.of(), "package_lines $(package_groups)").out();
 
