@@ -88,6 +88,9 @@ class SavedFilesTest {
                     .contains("line 3")
                     .doesNotContain("secret");
 
+            String deep = "#cloud-config\na: " + "[".repeat(60) + "]".repeat(60);
+            assertThat(create(manager, deep).code()).isEqualTo("user-data-deep");
+
             ObjectNode cards = vm();
             ObjectNode disks = vm();
             for (int count = 0; count < 300; count++) {

@@ -19,6 +19,9 @@ final class PackedFile {
     /** How gzip, xz, bzip2 and zstd say it. */
     private static final Pattern CUT_OFF = Pattern.compile("(?i)unexpected end|ends unexpectedly|premature end");
 
+    /** How xz and zstd say it. */
+    private static final Pattern NEEDS_MEMORY = Pattern.compile("Memory usage limit|requires too much memory");
+
     private static final int NOT_FOUND = 127;
 
     private record Tool(String debianPackage, List<String> command) {}
@@ -54,6 +57,10 @@ final class PackedFile {
             int code = unpacker.onExit().join().exitValue();
             if (code == NOT_FOUND) {
                 throw new IOException("the file is packed; on this host type: apt-get install " + tool.debianPackage());
+            }
+            if (code != 0 && NEEDS_MEMORY.matcher(said).find()) {
+                throw new IOException(
+                        "to unpack the file would take too much of the host's memory; unpack it yourself, or pack it again with the usual options, without --long");
             }
             if (code != 0) {
                 throw CUT_OFF.matcher(said).find()

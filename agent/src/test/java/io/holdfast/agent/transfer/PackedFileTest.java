@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,5 +35,13 @@ class PackedFileTest {
         assertThat(whole).hasBinaryContent(endsInZeros);
         assertThatThrownBy(() -> PackedFile.unpack(half, packing)).isInstanceOf(IncompleteDisk.class);
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("plain", "whole", "half");
+    }
+
+    @Test
+    void aFileWithAHugeWindowIsRefusedWithAdviceThatWorks(@TempDir Path folder) throws Exception {
+        Process packer = new ProcessBuilder("sh", "-c", "echo disk | zstd --long=31 -c").start();
+        Path file = Files.write(folder.resolve("long"), packer.getInputStream().readAllBytes());
+
+        assertThatThrownBy(() -> PackedFile.unpack(file, Packing.PACKING_ZSTD)).hasMessageContaining("without --long");
     }
 }

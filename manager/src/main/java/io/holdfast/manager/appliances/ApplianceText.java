@@ -19,6 +19,7 @@ enum ApplianceText implements Bundled {
     LONG_TEXT,
     MANY_PARTS,
     MANY_ELEMENTS,
+    DEEP_ELEMENTS,
     TOO_MANY,
     NO_XML,
     NO_VM,

@@ -51,13 +51,23 @@ record Node(Element element) {
         factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
         factory.setFeature(NO_DOCTYPE, true);
         SAXParser parser = factory.newSAXParser();
-        parser.setProperty(DEPTH_LIMIT, DEEPEST);
+        // One more, so that the handler refuses it in plain words.
+        parser.setProperty(DEPTH_LIMIT, DEEPEST + 1);
         parser.parse(new ByteArrayInputStream(descriptor), new DefaultHandler() {
             private int nodes;
+            private int depth;
 
             @Override
             public void startElement(String uri, String localName, String name, Attributes attributes) {
                 count(1 + attributes.getLength());
+                if (++depth > DEEPEST) {
+                    throw ApplianceText.DEEP_ELEMENTS.refusal(file, DEEPEST);
+                }
+            }
+
+            @Override
+            public void endElement(String uri, String localName, String name) {
+                depth--;
             }
 
             @Override

@@ -74,6 +74,9 @@ final class UserData {
             }
             line = top.getStartMark().getLine();
         } catch (YAMLException broken) {
+            if (String.valueOf(broken.getMessage()).startsWith("Nesting Depth exceeded")) {
+                throw ProblemException.said(422, field, VmText.USER_DATA_DEEP.of(options.getNestingDepthLimit()));
+            }
             if (broken instanceof MarkedYAMLException marked && marked.getProblemMark() != null) {
                 line = marked.getProblemMark().getLine();
             }

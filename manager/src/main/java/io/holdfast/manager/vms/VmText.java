@@ -12,5 +12,6 @@ enum VmText implements Catalogue {
     TEMPLATE_FIRST_DISK,
     NO_MIGRATION,
     USER_DATA_KIND,
+    USER_DATA_DEEP,
     USER_DATA_YAML
 }

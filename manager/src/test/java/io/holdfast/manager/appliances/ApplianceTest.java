@@ -348,6 +348,8 @@ class ApplianceTest {
         assertThat(vm("a.ovf").disks()).hasSize(1);
         describe(FILES, DISK + "<ProductSection>" + "<Info/>\n".repeat(500_000) + "</ProductSection>");
         refused("a.ovf", "more than 100000 elements");
+        describe(FILES, DISK + "<Info>".repeat(5000) + "</Info>".repeat(5000));
+        refused("a.ovf", "more than 100 levels deep");
         write("a.vmx", "a=b\n".repeat(1_000_000));
         refused("a.vmx", "more than 20000 parts");
     }
