@@ -24,6 +24,7 @@
     <compress.version>1.28.0</compress.version>
     <unboundid.version>7.0.6</unboundid.version>
     <snakeyaml.version>2.7</snakeyaml.version>
+    <prometheus.version>1.10.0</prometheus.version>
   </properties>
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-api</artifactId></dependency>
@@ -54,6 +55,9 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
+    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus.version}</version></dependency>
+    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-config</artifactId><version>${prometheus.version}</version></dependency>
+    <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
     <!-- EveryCommandTest loads its jars: this only says that it is built first. -->
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-cli</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <!-- The same for the provider, which OpenTofu starts in the tests. -->

@@ -36,6 +36,7 @@ import io.holdfast.manager.http.RestServer;
 import io.holdfast.manager.http.WebPort;
 import io.holdfast.manager.leadership.Leading;
 import io.holdfast.manager.leadership.SupervisorWatch;
+import io.holdfast.manager.metrics.Metrics;
 import io.holdfast.manager.moves.MoveTask;
 import io.holdfast.manager.network.GuestFilters;
 import io.holdfast.manager.network.NetworkFeature;
@@ -63,7 +64,6 @@ import io.holdfast.manager.sites.SitesFeature;
 import io.holdfast.manager.sites.retention.RetentionSetting;
 import io.holdfast.manager.snapshots.SnapshotsFeature;
 import io.holdfast.manager.status.ManagerIdentity;
-import io.holdfast.manager.status.Metrics;
 import io.holdfast.manager.status.StatusFeature;
 import io.holdfast.manager.status.StatusRoutes;
 import io.holdfast.manager.support.SupportFeature;
@@ -127,7 +127,7 @@ record Features(
                 frame.clusters(), frame.calls(), frame.box(), frame.keys(), backupRecords, frame.workers());
         RemoteDisks remotes = new RemoteDisks(frame, imports);
         VolumesFeature volumes = VolumesFeature.add(frame, repositories, remotes);
-        Metrics metrics = new Metrics(status::status, management::status);
+        Metrics metrics = new Metrics(frame, readiness, status::status, management::status);
         RetentionSetting retention = new RetentionSetting(frame);
         ReplicaPlans replicas = SitesFeature.add(
                 frame,
@@ -177,7 +177,8 @@ record Features(
         SelftestFeature selftests = SelftestFeature.add(frame, settings.fourEyes());
         SupportFeature.add(frame, readiness, status, management, story, records, selftests);
         // After all sources of alarms: one that is not listed yet would count as ended.
-        NotifyFeature.add(frame, AlarmDesk.add(frame, story, management::status));
+        AlarmDesk alarms = AlarmDesk.add(frame, story, management::status);
+        NotifyFeature.add(frame, alarms);
         if (settings.fourEyes()) {
             FourEyesFeature.add(frame, people, backups.settings(), replicas, retention);
         }
@@ -187,7 +188,7 @@ record Features(
                 frame.routes(),
                 screens::viewer,
                 new Gate(frame.leadership(), leading::handingOver, frame.doorkeeper()),
-                metrics::text,
+                context -> metrics.answer(context, alarms::all),
                 settings.console(),
                 https(settings, frame.workers()));
         // The systemd unit names it, because the unit makes its folder.

@@ -58,7 +58,10 @@ class PairTest {
                     .isEqualTo("node-1");
             assertThat(pair.second.metrics())
                     .contains("holdfast_management_role{node=\"node-2\",role=\"standby\"} 1")
-                    .contains("holdfast_management_alarm{node=\"node-2\",code=\"supervisor-silent\"} 1");
+                    .contains(
+                            "holdfast_management_alarm{code=\"supervisor-silent\",node=\"node-2\"} 1",
+                            "holdfast_leader 0")
+                    .doesNotContain("holdfast_host_up");
             for (RestClient.Answer refused : List.of(
                     pair.second.get("/hosts"),
                     pair.second.post("/clusters", "{\"name\": \"x\"}"),

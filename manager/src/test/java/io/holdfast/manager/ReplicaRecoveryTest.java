@@ -240,7 +240,7 @@ class ReplicaRecoveryTest {
         hosts.cut = true;
         set(a, "", plan, vm);
         b.until("its replica", () -> b.get("/vms/" + vm).has("disks"));
-        String labels = "{plan=\"" + plan + "\",vm=\"" + vm + "\",role=\"standby\"} ";
+        String labels = "{plan=\"" + plan + "\",role=\"standby\",vm=\"" + vm + "\"} ";
         assertThat(b.manager.metrics())
                 .contains("point_age_seconds" + labels + "+Inf", "rpo_seconds" + labels + "60")
                 .containsPattern("point_age_seconds.*vm=\"" + plan + "\".* \\d+\\.\\d+\n");

@@ -117,7 +117,10 @@ class ScopedRolesTest {
                         .isIn(403, 404);
             }
         }
-        assertThat(client.metrics()).doesNotContain("holdfast_");
+        assertThat(client.metrics())
+                .contains("holdfast_vms")
+                .doesNotContain("holdfast_management")
+                .doesNotContain(hidden);
     }
 
     @Test

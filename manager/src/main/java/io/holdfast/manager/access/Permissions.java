@@ -60,7 +60,7 @@ public final class Permissions {
             auditor           PATCH  /audit/settings                                          two-if
 
             viewer            GET    /openapi.yaml                                   group
-            viewer            GET    /metrics
+            viewer            GET    /metrics                                        group
             administrator     GET    /support-bundle/content
             viewer            GET    /events/stream                                  group
             viewer            GET    /events                                         group

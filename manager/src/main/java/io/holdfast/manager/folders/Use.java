@@ -8,7 +8,7 @@ public record Use(long vms, long cpuCores, long memoryBytes, long diskBytes) {
     public static final Use NONE = new Use(0, 0, 0, 0);
 
     /** The larger of its present size and that of its next start, and its writable disks as its guest sees them. */
-    static Use of(Vm vm) {
+    public static Use of(Vm vm) {
         long disks = 0;
         for (Disk disk : vm.guestDisks()) {
             disks = sum(disks, disk.readOnly() ? 0 : Math.max(0, disk.sizeBytes()));

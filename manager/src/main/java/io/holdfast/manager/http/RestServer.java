@@ -8,6 +8,7 @@ import io.holdfast.manager.problem.Texts;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
+import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.staticfiles.Location;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -64,7 +64,7 @@ public final class RestServer implements AutoCloseable {
      *
      * @param names under which clients may reach it, besides {@code localhost} and every address
      * @param screens the WebSocket of screens
-     * @param metrics text of {@code GET /metrics}
+     * @param metrics answers {@code GET /metrics}
      * @param console directory with the built console, or null: without one
      * @param https for HTTPS on the same port, or null: plain HTTP only
      */
@@ -74,7 +74,7 @@ public final class RestServer implements AutoCloseable {
             List<Route> routes,
             Consumer<WsConfig> screens,
             Gate gate,
-            Supplier<String> metrics,
+            Handler metrics,
             @Nullable Path console,
             @Nullable WebPort https) {
         this.routes = List.copyOf(routes);
@@ -105,13 +105,7 @@ public final class RestServer implements AutoCloseable {
             config.routes.ws(PREFIX + VIEWERS, screens::accept);
             routes.forEach(route -> config.routes.addEndpoint(
                     new Endpoint(route.method(), PREFIX + route.path(), Query.checked(route, gate.behind(route)))));
-            config.routes.addEndpoint(new Endpoint(
-                    HandlerType.GET,
-                    "/metrics",
-                    gate.behind(
-                            "GET /metrics",
-                            context -> context.contentType("text/plain; version=0.0.4; charset=utf-8")
-                                    .result(metrics.get()))));
+            config.routes.addEndpoint(new Endpoint(HandlerType.GET, "/metrics", gate.behind("GET /metrics", metrics)));
             config.routes.exception(ProblemException.class, (problem, context) -> answer(context, problem));
             config.routes.exception(HttpResponseException.class, RestServer::refused);
             config.routes.exception(Exception.class, RestServer::unexpected);

@@ -1,4 +1,4 @@
-/** The overview, its event stream, and the metrics. */
+/** The overview and its event stream. */
 @NullMarked
 package io.holdfast.manager.status;
 

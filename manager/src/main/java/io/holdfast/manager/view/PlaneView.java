@@ -172,7 +172,7 @@ public final class PlaneView {
     }
 
     /** The worse of two; unknown is worse than ok and better than degraded. */
-    static PlaneState worse(PlaneState one, PlaneState other) {
+    public static PlaneState worse(PlaneState one, PlaneState other) {
         return rank(one) >= rank(other) ? one : other;
     }
 

@@ -374,7 +374,7 @@ public final class VmView {
     }
 
     /** What its guest says: `none` has not answered since its start, `hung` answers no more. */
-    private static String heartbeat(State state, Vm vm, @Nullable Placement placement) {
+    public static String heartbeat(State state, Vm vm, @Nullable Placement placement) {
         VmStatus status = served(state, vm, placement);
         if (status == null || !status.heartbeat().answered()) {
             return "none";

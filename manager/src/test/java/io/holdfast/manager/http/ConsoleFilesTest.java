@@ -51,7 +51,7 @@ final class ConsoleFilesTest {
                 List.of(),
                 socket -> {},
                 gate(),
-                () -> "",
+                _ -> {},
                 current,
                 null)) {
             assertThat(get(server, "/assets/index.js").body()).isEqualTo("start()");
@@ -71,7 +71,7 @@ final class ConsoleFilesTest {
                         List.of(),
                         socket -> {},
                         gate(),
-                        () -> "",
+                        _ -> {},
                         folder,
                         null);
                 HttpClient client = HttpClient.newHttpClient()) {
@@ -107,7 +107,7 @@ final class ConsoleFilesTest {
                 List.of(),
                 socket -> {},
                 gate(),
-                () -> "",
+                _ -> {},
                 folder,
                 null)) {
             for (Path socket :
@@ -132,7 +132,7 @@ final class ConsoleFilesTest {
                 List.of(),
                 socket -> {},
                 gate(),
-                () -> "",
+                _ -> {},
                 folder,
                 null)) {
             assertThat(get(server, "/").statusCode()).isEqualTo(200);
@@ -160,7 +160,7 @@ final class ConsoleFilesTest {
                 List.of(computing),
                 socket -> {},
                 gate(),
-                () -> "",
+                _ -> {},
                 folder,
                 null)) {
             try {

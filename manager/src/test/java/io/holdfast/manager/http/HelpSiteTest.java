@@ -50,7 +50,7 @@ class HelpSiteTest {
                 List.of(),
                 _ -> {},
                 ConsoleFilesTest.gate(state),
-                () -> "",
+                _ -> {},
                 console,
                 null);
     }
