@@ -104,6 +104,8 @@ export const vmEn = {
   hardware: {
     tpm: "TPM 2.0",
     tpmHint: "Windows 11 demands one. It needs UEFI.",
+    timeZone: "Time zone of the clock",
+    hostTimeZone: "That of its next host, for good",
     secureBoot2023: "Add Microsoft's Secure Boot keys of 2023",
     secureBoot2023Hint: "At the next start. Suspend BitLocker first, or it asks for its recovery key.",
     newTpm: "Give the copy a new TPM",
@@ -237,6 +239,8 @@ export const vmZh: typeof vmEn = {
   hardware: {
     tpm: "TPM 2.0",
     tpmHint: "Windows 11 必需，需使用 UEFI。",
+    timeZone: "时钟的时区",
+    hostTimeZone: "沿用下一台主机的时区",
     secureBoot2023: "添加微软 2023 年的安全启动密钥",
     secureBoot2023Hint: "下次启动时生效。请先暂停 BitLocker，否则需要输入恢复密钥。",
     newTpm: "为副本创建新的 TPM",

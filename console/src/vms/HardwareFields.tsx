@@ -58,6 +58,16 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
       <Form.Item name={["hardware", "windows"]} hidden={isArm} valuePropName="checked" noStyle>
         <Checkbox>{words.t("hardware.windows")}</Checkbox>
       </Form.Item>
+      {hardware.windows ? (
+        <Form.Item name={["hardware", "timeZone"]} label={words.t("hardware.timeZone")}>
+          <Select
+            showSearch
+            style={{ width: 250 }}
+            placeholder={words.t("hardware.hostTimeZone")}
+            options={[...new Set(["UTC", ...Intl.supportedValuesOf("timeZone")])].map((value) => ({ value }))}
+          />
+        </Form.Item>
+      ) : null}
       <Form.Item name={["hardware", "tpm"]} valuePropName="checked" extra={isArm ? null : words.t("hardware.tpmHint")}>
         <Checkbox disabled={hardware.firmware === "bios"}>{words.t("hardware.tpm")}</Checkbox>
       </Form.Item>

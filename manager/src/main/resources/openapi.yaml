@@ -4839,6 +4839,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        timeZone: {$ref: '#/components/schemas/ClockTimeZone'}
         secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
         passthrough: {$ref: '#/components/schemas/Passthrough'}
         tuning: {$ref: '#/components/schemas/Tuning'}
@@ -4936,7 +4937,8 @@ components:
     Sharing: {type: string, enum: [none, multi-writer, scsi-reservations], description: 'Whether several VMs may write to it. Each of them must say the same. `multi-writer`: a LUN, a raw file, or a volume that was made so. `scsi-reservations`: a whole iSCSI LUN. Default: `none`'}
     DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata], description: 'Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
     NicModel: {type: string, enum: [virtio, e1000e], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
-    Windows: {type: boolean, description: 'The VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
+    Windows: {type: boolean, description: 'The VM has a clock in local time, a generation id, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
+    ClockTimeZone: {type: string, description: "Of a Windows guest's clock, such as `Asia/Shanghai`; a name of Windows is taken too. Without one, the VM keeps the zone of the next host that runs it. An answer has the field only when it is set"}
     SecureBoot2023: {type: boolean, description: "From the next start on, Microsoft's certificates of 2023 are added to Secure Boot keys that lack them. BitLocker then asks for its recovery key, unless it was suspended. A new VM has them anyway. An answer has the field only when it is true"}
     Tpm: {type: boolean, description: 'It has a TPM 2.0, whose state is saved in its firmware volume. Needs UEFI, and q35 or virt'}
     BootOrder: {type: array, minItems: 1, items: {type: string, enum: [disk, cdrom, network]}, description: 'Devices that the firmware tries. Default: `disk`, `cdrom`'}
@@ -5174,6 +5176,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        timeZone: {$ref: '#/components/schemas/ClockTimeZone'}
         secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
         passthrough: {$ref: '#/components/schemas/Passthrough'}
         tuning: {$ref: '#/components/schemas/Tuning'}
@@ -5191,6 +5194,7 @@ components:
         diskBus: {$ref: '#/components/schemas/DiskBus'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
+        timeZone: {$ref: '#/components/schemas/ClockTimeZone'}
         secureBoot2023: {$ref: '#/components/schemas/SecureBoot2023'}
         passthrough: {$ref: '#/components/schemas/Passthrough'}
         tuning: {$ref: '#/components/schemas/Tuning'}

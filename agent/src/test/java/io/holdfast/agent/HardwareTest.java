@@ -66,6 +66,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class HardwareTest {
     private static final Duration SOON = Duration.ofSeconds(90);
+    private static final String GENERATION = "11111111-1111-4111-8111-111111111111";
     private static final String VM = "7a9619ff-8b86-4d01-b42d-00c04fc964ff";
     private static final Disk MORE = Disk.newBuilder()
             .setDiskId("disk1")
@@ -155,6 +156,7 @@ class HardwareTest {
                 .setResumeVm(ResumeVm.newBuilder().setVmId(VM).setRun(3).addGenerations(one.lease())));
         awaitSaved(3, first.after(2));
         awaitGuestCpu(one, "after a live migration");
+        assertThat(one.virsh("dumpxml")).contains("<genid>" + GENERATION);
         assertThat(one.virsh("domblklist")).containsPattern("sdb .*drivers.iso").containsPattern("sdd .*more.img");
         one.done(Command.newBuilder()
                 .setUnplugDevice(UnplugDevice.newBuilder().setVmId(VM).setRun(3).setDisk(MORE)));
@@ -531,6 +533,7 @@ class HardwareTest {
         return StartVm.newBuilder()
                 .setVmId(VM)
                 .setVmName("vm1")
+                .setGenerationId(GENERATION)
                 .setRun(run)
                 .setCpuCores(1)
                 .setMemoryBytes(32L << 20)

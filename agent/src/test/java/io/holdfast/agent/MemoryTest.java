@@ -3,6 +3,8 @@ package io.holdfast.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
@@ -44,6 +46,8 @@ import io.holdfast.protocol.agent.WorkOnDisks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -126,6 +130,59 @@ class MemoryTest {
         for (AutoCloseable each : opened.reversed()) {
             each.close();
         }
+    }
+
+    @Test
+    void revertedWindowsGetsItsNewGenerationIdItsOwnClockAndItsGrownDisk() throws Exception {
+        String before = "11111111-1111-4111-8111-111111111111";
+        String after = "22222222-2222-4222-8222-222222222222";
+        Hardware.Builder windows = Hardware.newBuilder().setMachine(Machine.Q35);
+        windows.getDevicesBuilder().setWindows(true);
+        computer = vm -> vm.setHardware(windows);
+        one.done(boot(one));
+        one.manager()
+                .awaitReport(
+                        "the host's zone",
+                        SOON,
+                        r -> r.getVmsList().stream()
+                                .anyMatch(vm -> vm.getRun() == run
+                                        && !vm.getLayout().getTimeZone().isEmpty()));
+        mark("0x61");
+        String withoutDevice = one.done(save("old", true)).getSavedCpu();
+
+        windows.getDevicesBuilder().setTimeZone("Asia/Calcutta");
+        computer = vm -> vm.setHardware(windows).setGenerationId(before);
+        two.done(load(two, "old", withoutDevice, true));
+        assertThat(marked()).contains("0x61");
+        powerOff();
+
+        one.done(boot(one));
+        assertThat(monitor("info vm-generation-id")).contains(before);
+        assertThat(clockAheadMinutes()).isBetween(328L, 331L);
+        countsBeyond(0);
+        String cpu = one.done(save("new", false)).getSavedCpu();
+        powerOff();
+
+        computer = vm -> vm.setHardware(windows)
+                .setGenerationId(after)
+                .setDisks(1, disk("second").setSizeBytes(64L << 20));
+        two.done(load(two, "new", cpu, false));
+        assertThat(monitor("info vm-generation-id")).contains(after);
+        assertThat(clockAheadMinutes()).isBetween(328L, 331L);
+        assertThat(two.host().run("virsh", "domblkinfo", VM, "vdb")).containsPattern("Capacity: +67108864");
+        countsBeyond(count());
+    }
+
+    private long clockAheadMinutes() throws Exception {
+        JsonObject time =
+                JsonParser.parseString(monitor("qom-get /machine rtc-time")).getAsJsonObject();
+        LocalDateTime shown = LocalDateTime.of(
+                1900 + time.get("tm_year").getAsInt(),
+                1 + time.get("tm_mon").getAsInt(),
+                time.get("tm_mday").getAsInt(),
+                time.get("tm_hour").getAsInt(),
+                time.get("tm_min").getAsInt());
+        return Duration.between(LocalDateTime.now(ZoneOffset.UTC), shown).toMinutes();
     }
 
     @Test

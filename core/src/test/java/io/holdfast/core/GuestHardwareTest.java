@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.guests.Generations;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.GuestLayout;
@@ -10,6 +11,7 @@ import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.RequestedState;
@@ -102,6 +104,24 @@ class GuestHardwareTest {
     }
 
     @Test
+    void windowsKeepsTheTimeZoneOfItsFirstHostAndItsGenerationIdThroughAFailover() {
+        FakeHost host = start(World.machine(1)
+                .withHardware(Hardware.CLASSIC.withDevices(
+                        new GuestDevices(GuestDevices.DiskBus.VIRTIO_BLK, GuestDevices.NicModel.VIRTIO, true, null))));
+        String generation = Generations.id(vm());
+        done(new Request.ChangeVm(vm().but().cpuCores(3).generation(0).build()));
+        String version = vm().hardware().machineVersion();
+        report(host, VmState.RUNNING, new GuestLayout(version, List.of(), "Asia/Shanghai"), 0);
+        report(host, VmState.RUNNING, new GuestLayout(version, List.of(), "UTC"), 0);
+        assertThat(vm().atNextStart().cpuCores()).isEqualTo(3);
+        assertThat(vm().atNextStart().hardware().devices().timeZone()).isEqualTo("Asia/Shanghai");
+
+        Vm started = afterFailover(host);
+        assertThat(started.hardware().devices().timeZone()).isEqualTo("Asia/Shanghai");
+        assertThat(Generations.id(started)).isNotEmpty().isEqualTo(generation);
+    }
+
+    @Test
     void cardsKeepTheirSlotsThroughAFailover() {
         FakeHost host = start(World.machine(1));
         done(new Request.PlugNic(VM, SECOND));
@@ -121,7 +141,8 @@ class GuestHardwareTest {
                         Slot.open(FIRST.mac()).withPci(3),
                         Slot.open("serial").withPci(4),
                         disk,
-                        Slot.open(SECOND.mac()).withPci(9)));
+                        Slot.open(SECOND.mac()).withPci(9)),
+                "");
         report(host, VmState.RUNNING, layout, 0);
         long commit = world.state.stored().commit();
         report(host, VmState.RUNNING, layout, 0);

@@ -73,12 +73,22 @@ class PowerScheduleTest {
     @Test
     void aNightShiftEndsOnTheNextMorningWhateverSummerTimeDoes() {
         PowerSchedule night = new PowerSchedule("22:00", "02:30", List.of(DayOfWeek.SATURDAY), "Europe/Paris", 1);
-        assertThat(night.due(at("2026-03-29T01:29")))
+        assertThat(night.due(at("2026-03-29T00:59")))
                 .contains(new PowerSchedule.Occurrence(true, at("2026-03-28T21:00")));
-        assertThat(night.due(at("2026-03-29T01:30")))
-                .contains(new PowerSchedule.Occurrence(false, at("2026-03-29T01:30")));
+        assertThat(night.due(at("2026-03-29T01:00")))
+                .contains(new PowerSchedule.Occurrence(false, at("2026-03-29T01:00")));
         assertThat(night.doneUntil(at("2026-10-25T00:30")).due(at("2026-10-25T01:31")))
                 .isEmpty();
+    }
+
+    @Test
+    void startAndStopKeepTheirOrderInTheHourThatSummerTimeSkips() {
+        for (String stop : List.of("02:45", "03:00", "03:15")) {
+            PowerSchedule brief = new PowerSchedule("02:30", stop, List.of(DayOfWeek.SUNDAY), "Europe/Berlin", 1);
+            assertThat(brief.due(at("2027-03-28T06:00")).orElseThrow().starts())
+                    .as(stop)
+                    .isFalse();
+        }
     }
 
     private static long at(String utc) {

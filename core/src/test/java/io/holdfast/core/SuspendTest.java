@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.decision.recovery.Suspensions;
+import io.holdfast.core.guests.Generations;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.Space;
 import io.holdfast.core.health.VmState;
 import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -17,8 +19,10 @@ import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +112,37 @@ class SuspendTest {
         Command.StartVm start = lastStart();
         world.feed(new Event.CommandResult(
                 world.now(), start.host(), start.operation(), Event.Outcome.REFUSED, message, true));
+    }
+
+    @Test
+    void eachRevertGivesWindowsANewGenerationIdAndASuspendDoesNot() {
+        assertThat(ask(new Request.StopVm(VM, true, 0))).isNull();
+        untilOff();
+        GuestDevices windows = GuestDevices.suiting(true, null);
+        assertThat(ask(new Request.ChangeVm(vm().withHardware(vm().hardware().withDevices(windows)))))
+                .isNull();
+        assertThat(ask(new Request.StartVm(VM))).isNull();
+        untilItRuns();
+        String first = Generations.id(lastStart().vm());
+        suspend();
+        assertThat(ask(new Request.StartVm(VM))).isNull();
+        untilItRuns();
+        assertThat(Generations.id(lastStart().vm())).isEqualTo(first);
+
+        SnapshotId kept = new SnapshotId("kept");
+        assertThat(save(kept, Memory.Wish.SAVE)).isNull();
+        assertThat(ask(new Request.FinishSnapshot(kept, false, "cpu words"))).isNull();
+        Set<String> ids = new HashSet<>(Set.of(first));
+        for (int round = 0; round < 2; round++) {
+            assertThat(ask(new Request.StopVm(VM, true, 0))).isNull();
+            untilOff();
+            assertThat(ask(new Request.RevertToSnapshot(kept))).isNull();
+            untilOff();
+            assertThat(ask(new Request.StartVm(VM))).isNull();
+            untilItRuns();
+            ids.add(Generations.id(lastStart().vm()));
+        }
+        assertThat(ids).hasSize(3);
     }
 
     @Test

@@ -141,7 +141,14 @@ record Features(
                 () -> people.forwarder().settings().retentionDays(),
                 identity.version());
         BackupsFeature backups = BackupsFeature.add(
-                frame, backupRecords, repositories, volumes.maker(), readiness, replicas, settings.state());
+                frame,
+                backupRecords,
+                repositories,
+                volumes.maker(),
+                volumes.works(),
+                readiness,
+                replicas,
+                settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);
         SnapshotsFeature.add(frame, volumes, admission);
         ScreenRoutes screens = VmsFeature.add(

@@ -22,6 +22,27 @@ class InputFormsTest extends InventoryRig {
     private final String key = RecoveryKey.random().text();
 
     @Test
+    void cloudInitTakesNoNetworkThatAGuestCouldNotSetUp() {
+        String body = vm("'name': 'db_1', 'nics': [{'network': 'business'}, {'network': 'business'}], "
+                + "'cloudInit': {'userData': '#!/bin/sh', 'network': {'address': 'OWN', 'gateway': 'VIA'}}");
+        for (String pair : List.of(
+                "198.51.100.7/32 192.0.2.1",
+                "192.0.2.7/24 2001:db8::1",
+                "192.0.2.7/24 192.0.2.7",
+                "192.0.2.7/24 192.0.2.255",
+                "192.0.2.0/24 192.0.2.1",
+                "224.0.0.7/24 224.0.0.1")) {
+            String asked = body.replace("OWN", pair.split(" ", 2)[0]).replace("VIA", pair.split(" ", 2)[1]);
+            assertThat(send(root, "POST", "/vms", asked).code())
+                    .as(pair)
+                    .isIn("customization-gateway", "guest-address");
+        }
+        done(root, "POST", "/vms", body.replace("OWN", "192.0.2.0/31").replace("VIA", "192.0.2.1"));
+        assertThat(agents.seeds.get("meta-data")).contains("db-1");
+        assertThat(agents.seeds.get("network-config")).containsSubsequence("192.0.2.0/31", "nic1", "optional", "dhcp4");
+    }
+
+    @Test
     void paddedAddressesReachTheGuestAsDecimalOnes() {
         String network =
                 "{'address': '192.168.010.020/024', 'gateway': '192.168.010.001', 'nameServers': ['010.0.0.1']}";

@@ -55,6 +55,7 @@ class NothingIsLostTest extends BackupRoutesRig {
             "shutdown",
             "next",
             "slots",
+            "generation",
             "nics.mac",
             "disks.datastore.value",
             "disks.volume",
@@ -178,6 +179,33 @@ class NothingIsLostTest extends BackupRoutesRig {
 
     /** A new field fails here until this VM sets it, and then until it is carried over or named. */
     @Test
+    void aCopyWithNewMacAddressesGetsCloudInitDataOfItsOwn() {
+        send(201, "POST", "/vms", """
+                {'name': 'cloud', 'cpuCores': 1, 'memoryBytes': 67108864, 'nics': [{'network': 'business'}],
+                 'disks': [{'datastore': 'shared', 'sizeBytes': 2097152}],
+                 'cloudInit': {'userData': '#!/bin/sh', 'network': {'address': '192.0.2.7/24'}}}""");
+        String backup = ended(
+                send(202, "POST", "/vms/cloud/backups", "{'repository': 'nas'}")
+                        .path("id")
+                        .asText(),
+                "done");
+        int volumes = state().volumes().size();
+        assertThat(manager.post(NAS + "/backups/" + backup + "/actions/restore", "{\"name\": \"web\"}")
+                        .status())
+                .isEqualTo(409);
+        until(() -> state().volumes().size() == volumes);
+
+        assertThat(warnings(restore(backup, "{'name': 'copy'}"))).containsExactly("new-seed");
+        Vm copy = vm("copy");
+        assertThat(agents.seeds.get("meta-data")).contains(copy.id().value(), "copy");
+        assertThat(agents.seeds.get("network-config"))
+                .contains(copy.nics().getFirst().mac(), "dhcp4")
+                .doesNotContain("192.0.2.7");
+        send(202, "POST", "/vms/copy/actions/start", "");
+        until(() -> manager.get("/vms/copy").body().path("state").asText().equals("running"));
+    }
+
+    @Test
     void eachFieldIsCarriedOverOrNamed() throws Exception {
         guard();
         send(201, "POST", "/folders", "{'name': 'Shop'}");
@@ -191,7 +219,7 @@ class NothingIsLostTest extends BackupRoutesRig {
                  'boot': {'kernel': '/k', 'initrd': '/i', 'commandLine': 'quiet'},
                  'hardware': {'machine': 'q35', 'firmware': 'secure-boot', 'tpm': true, 'secureBoot2023': true,
                    'bootOrder': ['network', 'disk'], 'bootDisks': ['disk0'], 'cpuModel': 'host-model', 'windows': true,
-                   'diskBus': 'sata', 'nicModel': 'e1000e',
+                   'diskBus': 'sata', 'nicModel': 'e1000e', 'timeZone': 'China Standard Time',
                    'disc': {'datastore': 'shared', 'volume': 'a.iso'}, 'drivers': {'datastore': 'shared', 'volume': 'b.iso'},
                    'tuning': {'fast': false, 'hugePages': true, 'numaNodes': 2, 'maxCpuCores': 4, 'maxMemoryBytes': 2415919104}}}""");
         send(200, "PATCH", "/vms/full", """

@@ -63,6 +63,35 @@ class RunningVmTest {
     }
 
     @Test
+    void aSnapshotOrACloneSaysThatTheGuestAgentHasNotFrozenItsGuest() {
+        agents.freezesFail = true;
+        assertThat(manager.post("/vms/web/snapshots", "{\"name\": \"a\"}")
+                        .body()
+                        .has("warnings"))
+                .as("it has no guest agent")
+                .isFalse();
+        cluster.guestsAnswer();
+        until(() -> manager.manager
+                .clusters()
+                .states()
+                .getFirst()
+                .health()
+                .values()
+                .toString()
+                .contains("answered=true"));
+        assertThat(manager.post("/vms/web/snapshots", "{\"name\": \"b\"}")
+                        .body()
+                        .path("warnings")
+                        .toString())
+                .contains("has not frozen");
+        assertThat(manager.post("/vms", "{\"name\": \"twin\", \"copyOf\": \"web\"}")
+                        .body()
+                        .path("warnings")
+                        .toString())
+                .contains("has not frozen");
+    }
+
+    @Test
     void cloneIsCopiedFromASnapshotThatIsDeletedAfterwards() {
         assertThat(manager.post("/vms", "{\"name\": \"web\", \"copyOf\": \"web\"}")
                         .status())

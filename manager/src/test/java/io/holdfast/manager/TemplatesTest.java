@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CopyVolume;
+import io.holdfast.protocol.agent.StartVm;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
@@ -208,6 +210,7 @@ class TemplatesTest {
         String local = "'localUser': 'anna', 'localPassword': 'Secret1', 'timeZone': 'W. Europe Standard Time', ";
         JsonNode made = deploy(201, "b", join + local + "'adminPassword': 'Secret2', " + ADDRESS);
         assertThat(answer("//settings[@pass='oobeSystem']//TimeZone")).isEqualTo("W. Europe Standard Time");
+        assertThat(made.at("/hardware/timeZone").asText()).isEqualTo("Europe/Berlin");
         assertThat(answer("//LocalAccount[Name='anna'][Group='Administrators']/Password/Value"))
                 .isEqualTo("Secret1");
         String iso = made.at("/hardware/disc/volume").asText();
@@ -226,7 +229,17 @@ class TemplatesTest {
 
         agents.guestExitCode = 10;
         cluster.guestsAnswer();
+        List<StartVm> started = new CopyOnWriteArrayList<>();
+        agents.refuses = command -> {
+            if (command.hasStartVm()) {
+                started.add(command.getStartVm());
+            }
+            return false;
+        };
         start("b");
+        assertThat(started.getLast().getHardware().getDevices().getTimeZone()).isEqualTo("Europe/Berlin");
+        assertThat(started.getLast().getGenerationId()).hasSize(36);
+        send(422, "PATCH", "/vms/b", "{'hardware': {'timeZone': 'Mars/Olympus'}}");
         until(() -> agents.guestCommands.size() > 1);
         assertThat(agents.files).as("while Setup runs").contains(iso);
         agents.refuses = Command::hasChangeDisc;

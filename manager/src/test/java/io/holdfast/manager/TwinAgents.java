@@ -45,6 +45,8 @@ final class TwinAgents implements AutoCloseable {
     /** Of each command that a guest agent runs. */
     volatile int guestExitCode;
 
+    volatile boolean freezesFail;
+
     final Queue<List<String>> guestCommands = new ConcurrentLinkedQueue<>();
 
     /** False: the copy of a disk that moves under its guest stays at 40 %. */

@@ -460,7 +460,7 @@ final class TwinHost {
             case SNAPSHOT_RUN -> {
                 var work = command.getSnapshotRun().getWork();
                 world.snapshot(work);
-                result.setGuestFrozen(true);
+                result.setGuestFrozen(!world.freezesFail);
             }
             case SAVE_MEMORY -> {
                 var save = command.getSaveMemory();

@@ -164,7 +164,14 @@ final class TwinRepository {
                                                 .contains(id))
                                         .addDisks(StoredDisk.newBuilder()
                                                 .setDiskId("disk0")
-                                                .setSizeBytes(1 << 20)));
+                                                .setSizeBytes(1 << 20))
+                                        .addAllDisks(take.getDisksList().stream()
+                                                .filter(disk -> disk.getDiskId().equals("seed"))
+                                                .map(disk -> StoredDisk.newBuilder()
+                                                        .setDiskId("seed")
+                                                        .setSizeBytes(disk.getSizeBytes())
+                                                        .build())
+                                                .toList()));
                     }
                 });
             }

@@ -13,6 +13,8 @@ import io.holdfast.protocol.agent.Disc;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.StartVm;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -112,14 +114,22 @@ final class HardwareXml {
         return element(feature).with("state", "on");
     }
 
-    /** Windows reads the hardware clock as local time. */
+    /** Windows reads the hardware clock as local time, and moves it itself when summer time begins or ends. */
     static Xml clock(Hardware hardware, boolean kvm) {
         if (!hardware.getDevices().getWindows()) {
             return element("clock").with("offset", "utc");
         }
-        return element("clock")
-                .with("offset", "localtime")
-                .add(element("timer").with("name", "rtc").with("tickpolicy", "catchup"))
+        String zone = hardware.getDevices().getTimeZone();
+        // Libvirt's own "timezone" needs the host's zone files, and a name that they lack would silently mean UTC.
+        Xml clock = zone.isEmpty()
+                ? element("clock").with("offset", "localtime")
+                : element("clock")
+                        .with("offset", "variable")
+                        .with("basis", "utc")
+                        .with(
+                                "adjustment",
+                                ZonedDateTime.now(ZoneId.of(zone)).getOffset().getTotalSeconds());
+        return clock.add(element("timer").with("name", "rtc").with("tickpolicy", "catchup"))
                 .add(element("timer").with("name", "hpet").with("present", "no"))
                 .add(element("timer")
                         .with("name", "hypervclock")

@@ -9,6 +9,10 @@ import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Layout;
 import io.holdfast.protocol.agent.Slot;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -52,6 +56,9 @@ public final class LiveLayout {
     Layout read(Collection<Datastore> datastores) {
         Layout.Builder result =
                 Layout.newBuilder().setMachineVersion(machine.replaceFirst("^(pc-q35|pc-i440fx|virt)-", ""));
+        if (attribute(domain, "clock", "offset").equals("localtime")) {
+            result.setTimeZone(hostTimeZone());
+        }
         for (Element card : Dom.elements(domain, "interface")) {
             if (!GivenDevice.is(card)) {
                 result.addSlots(slot(attribute(card, "mac", "address"), card));
@@ -100,6 +107,16 @@ public final class LiveLayout {
             throw new IllegalArgumentException("the running VM has no free slot; stop it, and plug the device in then");
         }
         return Xml.NOTHING;
+    }
+
+    /** QEMU has read this file at its start. Java's own zone is that of the agent's start, and may be older. */
+    private static String hostTimeZone() {
+        try {
+            String name = Path.of("/etc/localtime").toRealPath().toString().replaceFirst(".*/zoneinfo/(posix/)?", "");
+            return ZoneId.of(name).getId();
+        } catch (IOException | DateTimeException noLink) {
+            return ZoneId.systemDefault().getId();
+        }
     }
 
     private Slot.Builder slot(String name, Element device) {

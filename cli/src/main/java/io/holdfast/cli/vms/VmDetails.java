@@ -269,6 +269,7 @@ final class VmDetails {
         return !hardware.hasDiskBus()
                 ? ""
                 : hardware.diskBus() + ", " + hardware.nicModel() + (hardware.windows() ? ", Windows" : "")
+                        + (hardware.hasTimeZone() ? " (" + hardware.timeZone() + ")" : "")
                         + (hardware.secureBoot2023() ? ", Secure Boot 2023" : "")
                         + (hardware.passthrough().isEmpty() ? "" : ", " + String.join(" + ", hardware.passthrough()));
     }

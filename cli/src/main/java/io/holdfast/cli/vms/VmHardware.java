@@ -61,6 +61,13 @@ public final class VmHardware extends VmTuning {
     Boolean windows;
 
     @Option(
+            names = "--clock-zone",
+            paramLabel = "ZONE",
+            description = "Time zone of a Windows guest, such as Asia/Shanghai; default: that of its first host")
+    @Nullable
+    String timeZone;
+
+    @Option(
             names = "--secure-boot-2023",
             negatable = true,
             description = "Add Microsoft's keys of 2023 at the next start. Suspend BitLocker first")
@@ -80,6 +87,7 @@ public final class VmHardware extends VmTuning {
                 .diskBus(diskBus)
                 .nicModel(nicModel)
                 .windows(windows)
+                .timeZone(timeZone)
                 .secureBoot2023(secureBoot2023)
                 .tuning(Given.object(tuning()))
                 .passthrough(List.of("none").equals(passthrough) ? List.of() : passthrough)

@@ -48,7 +48,9 @@ public record BackupPolicy(
             while (time.atZone(zone).toEpochSecond() * 1000 > now) {
                 time = time.minusHours(everyHours);
             }
-            return time.atZone(zone).toEpochSecond() * 1000;
+            long opened = time.atZone(zone).toEpochSecond() * 1000;
+            // The hour that autumn repeats has a window of its own.
+            return everyHours == 1 ? now - (now - opened) % HOUR : opened;
         }
 
         /** Whether a backup may begin. */

@@ -6,10 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a VM's hardware that depends on the guest's system and its drivers.
  *
- * @param windows the VM has a clock in local time, Hyper-V enlightenments, and a second CD-ROM drive
+ * @param windows the VM has a clock in local time, a generation id, Hyper-V enlightenments, and a second drive
  * @param drivers the disc in the second drive; null: none
  * @param secureBoot2023 each start adds Microsoft's certificates of 2023 to Secure Boot keys that lack them
  * @param passthrough a label for each device that it gets of its host, sorted
+ * @param timeZone of a Windows guest's clock, by its IANA name; empty: it keeps that of the next host that runs it
  */
 public record GuestDevices(
         DiskBus diskBus,
@@ -17,7 +18,8 @@ public record GuestDevices(
         boolean windows,
         Hardware.@Nullable Disc drivers,
         boolean secureBoot2023,
-        List<String> passthrough) {
+        List<String> passthrough,
+        String timeZone) {
     // In full, because NullAway does not see the annotation in a compact constructor.
     public GuestDevices(
             DiskBus diskBus,
@@ -25,18 +27,20 @@ public record GuestDevices(
             boolean windows,
             Hardware.@Nullable Disc drivers,
             boolean secureBoot2023,
-            List<String> passthrough) {
+            List<String> passthrough,
+            String timeZone) {
         this.diskBus = diskBus;
         this.nicModel = nicModel;
         this.windows = windows;
         this.drivers = drivers;
         this.secureBoot2023 = secureBoot2023;
         this.passthrough = List.copyOf(passthrough.stream().sorted().toList());
+        this.timeZone = windows ? timeZone : "";
     }
 
     /** Devices whose Secure Boot keys are left as they are. */
     public GuestDevices(DiskBus diskBus, NicModel nicModel, boolean windows, Hardware.@Nullable Disc drivers) {
-        this(diskBus, nicModel, windows, drivers, false, List.of());
+        this(diskBus, nicModel, windows, drivers, false, List.of(), "");
     }
 
     /** What every VM had before this could be chosen. */
@@ -66,10 +70,14 @@ public record GuestDevices(
 
     /** The same devices with another disc, or none, in the second drive. */
     public GuestDevices with(Hardware.@Nullable Disc other) {
-        return new GuestDevices(diskBus, nicModel, windows, other, secureBoot2023, passthrough);
+        return new GuestDevices(diskBus, nicModel, windows, other, secureBoot2023, passthrough, timeZone);
     }
 
     public GuestDevices withPassthrough(List<String> other) {
-        return new GuestDevices(diskBus, nicModel, windows, drivers, secureBoot2023, other);
+        return new GuestDevices(diskBus, nicModel, windows, drivers, secureBoot2023, other, timeZone);
+    }
+
+    public GuestDevices withTimeZone(String other) {
+        return new GuestDevices(diskBus, nicModel, windows, drivers, secureBoot2023, passthrough, other);
     }
 }

@@ -118,6 +118,11 @@ public record Hardware(
         return withDevices(devices.withPassthrough(labels));
     }
 
+    /** The same computer with its clock in this zone, unless it has one already. */
+    public Hardware orTimeZone(String zone) {
+        return devices.timeZone().isEmpty() ? withDevices(devices.withTimeZone(zone)) : this;
+    }
+
     /** The same computer in another version of its machine. */
     public Hardware withMachineVersion(String other) {
         return new Hardware(

@@ -2,6 +2,7 @@ package io.holdfast.core.inventory;
 
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -43,8 +44,8 @@ public record PowerSchedule(String start, String stop, List<DayOfWeek> days, Str
     }
 
     /**
-     * The latest time that has come, unless it has been dealt with. A time that summer time skips comes an hour later,
-     * and one that it repeats comes once.
+     * The latest time that has come, unless it has been dealt with. A time that summer time skips comes when the clocks
+     * change, so that start and stop keep their order. One that it repeats comes once.
      */
     public Optional<Occurrence> due(long wallMillis) {
         // A clock that was far ahead for a while must not silence the schedule until then.
@@ -56,18 +57,24 @@ public record PowerSchedule(String start, String stop, List<DayOfWeek> days, Str
                 .filter(day -> days.contains(day.getDayOfWeek()))
                 .flatMap(day -> Stream.concat(
                         at(true, day, start), at(false, stop.compareTo(start) < 0 ? day.plusDays(1) : day, stop)))
-                .filter(each -> each.wallMillis > done && each.wallMillis <= wallMillis)
-                .max(Comparator.comparingLong(Occurrence::wallMillis));
+                .filter(each -> each.occurrence.wallMillis > done && each.occurrence.wallMillis <= wallMillis)
+                .max(Comparator.comparing(Planned::time))
+                .map(Planned::occurrence);
     }
 
-    private Stream<Occurrence> at(boolean starts, LocalDate day, String time) {
-        return time.isEmpty()
-                ? Stream.empty()
-                : Stream.of(new Occurrence(
-                        starts,
-                        day.atTime(LocalTime.parse(time))
-                                        .atZone(ZoneId.of(timeZone))
-                                        .toEpochSecond()
-                                * 1000));
+    private record Planned(LocalDateTime time, Occurrence occurrence) {}
+
+    private Stream<Planned> at(boolean starts, LocalDate day, String time) {
+        if (time.isEmpty()) {
+            return Stream.empty();
+        }
+        LocalDateTime local = day.atTime(LocalTime.parse(time));
+        ZoneId zone = ZoneId.of(timeZone);
+        LocalDateTime existing = local;
+        while (!existing.atZone(zone).toLocalDateTime().equals(existing)) {
+            existing = existing.plusMinutes(1);
+        }
+        return Stream.of(
+                new Planned(local, new Occurrence(starts, existing.atZone(zone).toEpochSecond() * 1000)));
     }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpu its CPU shares and its reservation
  * @param nestedVirtualization its guest can be a hypervisor, from its next start on
  * @param replica its part in a plan with two sites; null: it is not replicated
+ * @param generation rises whenever its disks may have gone back in time. The core alone sets it
  */
 public record Vm(
         VmId id,
@@ -51,7 +52,8 @@ public record Vm(
         IoLimits limits,
         CpuAllocation cpu,
         boolean nestedVirtualization,
-        @Nullable Replica replica) {
+        @Nullable Replica replica,
+        long generation) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
 
@@ -106,7 +108,8 @@ public record Vm(
                 IoLimits.NONE,
                 CpuAllocation.USUAL,
                 false,
-                null);
+                null,
+                0);
     }
 
     /** A VM of the kind that all were once. */
@@ -388,209 +391,8 @@ public record Vm(
         return but().name(other).build();
     }
 
-    /** Begins a changed copy. Only this file lists all fields, so a new one touches no caller. */
-    public Builder but() {
-        return new Builder(this);
-    }
-
-    /** A copy that is being changed. Its id stays. */
-    public static final class Builder {
-        private final VmId id;
-        private String name;
-        private int cpuCores;
-        private long memoryBytes;
-        private List<Disk> disks;
-        private List<Nic> nics;
-        private final Boot boot;
-        private RequestedState requested;
-        private RestartPriority priority;
-        private int ownershipIndex;
-        private HaSettings ha;
-        private Hardware hardware;
-        private @Nullable NextStart next;
-        private List<String> tags;
-        private String notes;
-        private @Nullable PowerSchedule schedule;
-        private @Nullable Shutdown shutdown;
-        private List<Slot> slots;
-        private String contact;
-        private String displayName;
-        private String folder;
-        private IoLimits limits;
-        private CpuAllocation cpu;
-        private boolean nestedVirtualization;
-        private @Nullable Replica replica;
-
-        private Builder(Vm vm) {
-            id = vm.id;
-            name = vm.name;
-            cpuCores = vm.cpuCores;
-            memoryBytes = vm.memoryBytes;
-            disks = vm.disks;
-            nics = vm.nics;
-            boot = vm.boot;
-            requested = vm.requested;
-            priority = vm.priority;
-            ownershipIndex = vm.ownershipIndex;
-            ha = vm.ha;
-            hardware = vm.hardware;
-            next = vm.next;
-            tags = vm.tags;
-            notes = vm.notes;
-            schedule = vm.schedule;
-            shutdown = vm.shutdown;
-            slots = vm.slots;
-            contact = vm.contact;
-            displayName = vm.displayName;
-            folder = vm.folder;
-            limits = vm.limits;
-            cpu = vm.cpu;
-            nestedVirtualization = vm.nestedVirtualization;
-            replica = vm.replica;
-        }
-
-        public Builder name(String other) {
-            name = other;
-            return this;
-        }
-
-        public Builder cpuCores(int other) {
-            cpuCores = other;
-            return this;
-        }
-
-        public Builder memoryBytes(long other) {
-            memoryBytes = other;
-            return this;
-        }
-
-        public Builder disks(List<Disk> other) {
-            disks = other;
-            return this;
-        }
-
-        public Builder nics(List<Nic> other) {
-            nics = other;
-            return this;
-        }
-
-        public Builder requested(RequestedState other) {
-            requested = other;
-            return this;
-        }
-
-        public Builder priority(RestartPriority other) {
-            priority = other;
-            return this;
-        }
-
-        public Builder ownershipIndex(int other) {
-            ownershipIndex = other;
-            return this;
-        }
-
-        public Builder ha(HaSettings other) {
-            ha = other;
-            return this;
-        }
-
-        public Builder hardware(Hardware other) {
-            hardware = other;
-            return this;
-        }
-
-        public Builder next(@Nullable NextStart other) {
-            next = other;
-            return this;
-        }
-
-        public Builder tags(List<String> other) {
-            tags = other;
-            return this;
-        }
-
-        public Builder notes(String other) {
-            notes = other;
-            return this;
-        }
-
-        public Builder schedule(@Nullable PowerSchedule other) {
-            schedule = other;
-            return this;
-        }
-
-        public Builder shutdown(@Nullable Shutdown other) {
-            shutdown = other;
-            return this;
-        }
-
-        public Builder slots(List<Slot> other) {
-            slots = other;
-            return this;
-        }
-
-        public Builder contact(String other) {
-            contact = other;
-            return this;
-        }
-
-        public Builder displayName(String other) {
-            displayName = other;
-            return this;
-        }
-
-        public Builder folder(String other) {
-            folder = other;
-            return this;
-        }
-
-        public Builder limits(IoLimits other) {
-            limits = other;
-            return this;
-        }
-
-        public Builder cpu(CpuAllocation other) {
-            cpu = other;
-            return this;
-        }
-
-        public Builder nestedVirtualization(boolean other) {
-            nestedVirtualization = other;
-            return this;
-        }
-
-        public Builder replica(@Nullable Replica other) {
-            replica = other;
-            return this;
-        }
-
-        public Vm build() {
-            return new Vm(
-                    id,
-                    name,
-                    cpuCores,
-                    memoryBytes,
-                    disks,
-                    nics,
-                    boot,
-                    requested,
-                    priority,
-                    ownershipIndex,
-                    ha,
-                    hardware,
-                    next,
-                    tags,
-                    notes,
-                    schedule,
-                    shutdown,
-                    slots,
-                    contact,
-                    displayName,
-                    folder,
-                    limits,
-                    cpu,
-                    nestedVirtualization,
-                    replica);
-        }
+    /** Begins a changed copy. Only this file and the builder list all fields, so a new one touches no caller. */
+    public VmBuilder but() {
+        return new VmBuilder(this);
     }
 }

@@ -107,7 +107,8 @@ public record Revert(Vm vm, Snapshot snapshot) {
         Hardware computer = then.hardware()
                 .with(then.hardware().drive() ? now.disc() : null)
                 .withDrivers(then.hardware().devices().windows() ? now.devices().drivers() : null)
-                .withMachineVersion(now.machineVersion());
+                .withMachineVersion(now.machineVersion())
+                .orTimeZone(now.devices().timeZone());
         return vm.withNics(then.nics())
                 .but()
                 .cpuCores(then.cpuCores())

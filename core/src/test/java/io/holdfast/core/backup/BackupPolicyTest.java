@@ -2,6 +2,7 @@ package io.holdfast.core.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -22,6 +23,17 @@ class BackupPolicyTest {
 
     private static long at(String time) {
         return OffsetDateTime.parse("2026-" + time + "+08:00").toEpochSecond() * 1000;
+    }
+
+    @Test
+    void anHourlyPolicyOpensEachHourWhenTheClocksChange() {
+        var hourly = new BackupPolicy.Schedule("00:20", "Europe/Berlin", 1, 1);
+        for (String night : List.of("2027-03-27T22:20:00Z", "2027-10-30T22:20:00Z")) {
+            for (long hour = 0; hour < 6; hour++) {
+                long opens = Instant.parse(night).toEpochMilli() + hour * 3_600_000;
+                assertThat(hourly.opened(opens + 60_000)).isEqualTo(opens);
+            }
+        }
     }
 
     @Test

@@ -38,6 +38,7 @@ import io.holdfast.manager.view.References;
 import io.holdfast.manager.vms.NewVm;
 import io.holdfast.manager.volumes.CopyRoom;
 import io.holdfast.manager.volumes.VolumeTask;
+import io.holdfast.manager.volumes.VolumeWorks;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.javalin.http.Context;
 import java.util.ArrayList;
@@ -56,7 +57,12 @@ import java.util.stream.Stream;
 
 /** Makes, lists, restores, tests and deletes backups of VMs. */
 public record BackupRoutes(
-        Directory directory, Writes writes, AdmissionControl admission, BackupTasks tasks, AskedJobs asked) {
+        Directory directory,
+        Writes writes,
+        AdmissionControl admission,
+        BackupTasks tasks,
+        AskedJobs asked,
+        VolumeWorks works) {
     private static final String BACKUP = "/backup-repositories/{repository}/backups/{backup}";
 
     /** Its operations. */
@@ -270,7 +276,8 @@ public record BackupRoutes(
         String name = wished.isEmpty() ? definition.name() : wished;
         Function<String, Datastore> target = former -> target(loop.state(), datastore.isEmpty() ? former : datastore);
         Api.RestoreVmBackupAnswer answer = new Api.RestoreVmBackupAnswer();
-        List<Request> requests;
+        List<Request> asStored;
+        NewSeed seed = null;
         List<Words> warnings = new ArrayList<>();
         if (disk.isEmpty()) {
             VmId id = Lineage.ofRestored(
@@ -285,7 +292,7 @@ public record BackupRoutes(
                     .displayName(displayName.isEmpty() ? former.displayName() : displayName)
                     .folder(folder == null ? former.folder() : folder)
                     .build();
-            requests = atOnce
+            asStored = atOnce
                     ? restored.atOnce().requests(vm.withRequested(RequestedState.STARTED))
                     : restored.requests(vm);
             if (!vm.folder().isEmpty() && Rights.present().folders().get().find(loop.state(), vm.folder()) == null) {
@@ -294,11 +301,15 @@ public record BackupRoutes(
             if (name.equals(definition.name()) && !macs(vm).equals(macs(restored.vm()))) {
                 warnings.add(BackupText.NEW_MAC.of(name));
             }
+            if (!macs(vm).equals(macs(restored.vm()))) {
+                seed = NewSeed.replaceIn(asStored);
+            }
             CopyRoom.require(loop.state(), restored.volumes(), definition.dataBytes());
             answer.vm(References.of(restored.vm().id().value(), name));
         } else {
-            requests = List.of(new Request.AddVolume(definition.disk(Writes.id(context), name, disk, target)));
+            asStored = List.of(new Request.AddVolume(definition.disk(Writes.id(context), name, disk, target)));
         }
+        List<Request> requests = seed == null ? asStored : seed.requests();
         List<Volume> made = requests.stream()
                 .flatMap(request ->
                         request instanceof Request.AddVolume(Volume volume) ? Stream.of(volume) : Stream.empty())
@@ -329,10 +340,14 @@ public record BackupRoutes(
                 loop,
                 WriteRequest.of("Restore", all, render)
                         .begins(_ -> VolumeTask.of(TaskKind.RESTORE, subject, repository.name(), made)));
-        if (atOnce && requests.getLast() instanceof Request.AddVm add) {
-            admission.admit(loop, add.vm(), add, warning -> store.run());
+        Runnable admitted = atOnce && requests.getLast() instanceof Request.AddVm add
+                ? () -> admission.admit(loop, add.vm(), add, warning -> store.run())
+                : store;
+        if (seed == null) {
+            admitted.run();
         } else {
-            store.run();
+            warnings.add(BackupText.NEW_SEED.of(name));
+            seed.makeBefore(admitted, works, works.store(context, loop), loop);
         }
     }
 

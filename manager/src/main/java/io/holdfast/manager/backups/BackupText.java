@@ -63,6 +63,7 @@ enum BackupText implements Catalogue {
     UNRECORDED,
     FOLDER,
     NEW_MAC,
+    NEW_SEED,
     LIKEWISE,
 
     RUN_INTERRUPTED,

@@ -5,6 +5,7 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.readiness.ReadinessDesk;
 import io.holdfast.manager.volumes.VolumeMaker;
+import io.holdfast.manager.volumes.VolumeWorks;
 import java.nio.file.Path;
 
 /** Backups of virtual machines, their restores, and the second site. */
@@ -14,6 +15,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
             BackupRecords records,
             RepositoryClient client,
             VolumeMaker volumes,
+            VolumeWorks works,
             ReadinessDesk readiness,
             ReplicaPlans replicas,
             Path state) {
@@ -38,8 +40,8 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
         AskedJobs asked =
                 new AskedJobs(tasks, tests, site, new SiteRecovery(tasks, tests.steps()), browser, frame.tasks());
         asked.start();
-        BackupRoutes routes =
-                new BackupRoutes(frame.directory(), frame.writes(), new AdmissionControl(readiness), tasks, asked);
+        BackupRoutes routes = new BackupRoutes(
+                frame.directory(), frame.writes(), new AdmissionControl(readiness), tasks, asked, works);
         BackupSettingsRoutes settings = new BackupSettingsRoutes(tasks, scheduler, frame.box());
         frame.serve(routes.routes());
         frame.serve(new BackupFileRoutes(routes, browser).routes());

@@ -1,11 +1,14 @@
 package io.holdfast.manager.customization;
 
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.view.Fields;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The static address of a guest's first network adapter.
@@ -27,8 +30,47 @@ public record GuestAddress(String address, String gateway, List<String> nameServ
         return text.replaceAll("\\b0+\\B", "");
     }
 
-    /** @throws ProblemException a field is no address */
-    public static GuestAddress of(Fields fields) {
+    /**
+     * Reads the field {@code network} for cloud-init and for a customization alike. Null: the guest asks by DHCP.
+     *
+     * @throws ProblemException no guest could set it up
+     */
+    public static @Nullable GuestAddress read(Fields parent, List<Nic> nics) {
+        Fields fields = parent.object("network");
+        if (fields == null) {
+            return null;
+        }
+        if (nics.isEmpty()) {
+            throw ProblemException.about("nics", ProblemText.ADDRESS_WITHOUT_ADAPTER);
+        }
+        GuestAddress asked = of(fields);
+        if (!asked.isHostAddress(asked.withoutPrefix())) {
+            throw ProblemException.about(fields.path("address"), ProblemText.GUEST_ADDRESS, asked.address);
+        }
+        if (!asked.reachesGateway()) {
+            throw ProblemException.about(
+                    fields.path("gateway"), TemplateProblem.CUSTOMIZATION_GATEWAY, asked.gateway, asked.address);
+        }
+        if (!asked.gateway.isEmpty()
+                && (!asked.isHostAddress(asked.gateway)
+                        || InetAddress.ofLiteral(asked.gateway).equals(InetAddress.ofLiteral(asked.withoutPrefix())))) {
+            throw ProblemException.about(fields.path("gateway"), ProblemText.GUEST_ADDRESS, asked.gateway);
+        }
+        return asked;
+    }
+
+    /** In IPv4, the first and the last address of a subnet belong to no host, unless it has only one or two. */
+    private boolean isHostAddress(String text) {
+        InetAddress literal = InetAddress.ofLiteral(text);
+        int hostBits = Integer.SIZE - prefixBits();
+        long mask = (1L << hostBits) - 1;
+        long host = new BigInteger(1, literal.getAddress()).longValue() & mask;
+        return !literal.isLoopbackAddress()
+                && !literal.isMulticastAddress()
+                && (ipv6() || hostBits < 2 || (host != 0 && host != mask));
+    }
+
+    private static GuestAddress of(Fields fields) {
         String address = fields.text("address");
         int slash = address.indexOf('/');
         String bits = address.substring(slash + 1);
@@ -71,7 +113,7 @@ public record GuestAddress(String address, String gateway, List<String> nameServ
         return Integer.parseInt(address.substring(address.indexOf('/') + 1));
     }
 
-    boolean ipv6() {
+    public boolean ipv6() {
         return address.contains(":");
     }
 

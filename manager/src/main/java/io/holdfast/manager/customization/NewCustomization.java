@@ -1,6 +1,7 @@
 package io.holdfast.manager.customization;
 
 import io.holdfast.core.State;
+import io.holdfast.core.dates.TimeZones;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Datastore;
@@ -9,7 +10,6 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.problem.ProblemException;
-import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.view.Fields;
 import java.util.Map;
@@ -21,11 +21,14 @@ import org.jspecify.annotations.Nullable;
  * The customization that a request for a new VM asks for.
  *
  * @param files of the ISO, by their names; they may hold passwords. None: the guest is Linux
+ * @param timeZone that Windows gets, by its IANA name; empty: none, or one that is not known here
  */
-public record NewCustomization(Customization customization, Map<String, String> files) {
+public record NewCustomization(Customization customization, Map<String, String> files, String timeZone) {
     public static final String FIELD = "customization";
 
-    private static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
+    /** One part of a name in DNS. */
+    public static final String LABEL = "[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
+
     private static final int LONGEST_WINDOWS_NAME = 15;
     private static final int LONGEST_LINUX_NAME = 63;
     private static final int LONGEST_DOMAIN = 189;
@@ -57,7 +60,14 @@ public record NewCustomization(Customization customization, Map<String, String> 
             throw ProblemException.about(field, TemplateProblem.CUSTOMIZATION_VALUE, field, "example.com");
         }
         Customization wanted = new Customization(
-                windows, name, domain, address(fields, vm), null, Customization.Stage.WAITING, 0, null);
+                windows,
+                name,
+                domain,
+                GuestAddress.read(fields, vm.nics()),
+                null,
+                Customization.Stage.WAITING,
+                0,
+                null);
         for (String field : AnswerFile.FIELDS) {
             if (!windows && fields.has(field)) {
                 String path = fields.path(field);
@@ -65,8 +75,9 @@ public record NewCustomization(Customization customization, Map<String, String> 
             }
         }
         Map<String, String> files = windows ? Map.of(AnswerFile.NAME, AnswerFile.of(wanted, vm, fields)) : Map.of();
+        String zone = windows ? TimeZones.find(fields.text("timeZone", "")).orElse("") : "";
         fields.end();
-        return new NewCustomization(wanted, files);
+        return new NewCustomization(wanted, files, zone);
     }
 
     private static void requireSystem(State state, Vm vm, Fields body) {
@@ -89,25 +100,6 @@ public record NewCustomization(Customization customization, Map<String, String> 
                 throw ProblemException.about(FIELD, TemplateProblem.CUSTOMIZATION_NO_GUEST_AGENT, original.name());
             }
         }
-    }
-
-    private static @Nullable GuestAddress address(Fields fields, Vm vm) {
-        Fields network = fields.object("network");
-        if (network == null) {
-            return null;
-        }
-        if (vm.nics().isEmpty()) {
-            throw ProblemException.about("nics", ProblemText.ADDRESS_WITHOUT_ADAPTER);
-        }
-        GuestAddress address = GuestAddress.of(network);
-        if (!address.reachesGateway()) {
-            throw ProblemException.about(
-                    network.path("gateway"),
-                    TemplateProblem.CUSTOMIZATION_GATEWAY,
-                    address.gateway(),
-                    address.address());
-        }
-        return address;
     }
 
     /** Beside the VM's disks if a drive can read from there, else in any shared directory. */

@@ -1,6 +1,6 @@
 package io.holdfast.manager.hostnetworks;
 
-import io.holdfast.core.inventory.Subnet;
+import io.holdfast.core.network.Subnet;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

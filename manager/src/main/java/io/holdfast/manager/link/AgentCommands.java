@@ -2,6 +2,7 @@ package io.holdfast.manager.link;
 
 import io.holdfast.core.Command;
 import io.holdfast.core.cpu.CpuAllocation;
+import io.holdfast.core.guests.Generations;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Datastore;
@@ -58,8 +59,10 @@ import io.holdfast.protocol.agent.WakeVm;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.agent.WorkOnDisks;
 import io.holdfast.protocol.agent.WriteMailbox;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 
 /** Translates the core's commands into messages for agents. */
 public final class AgentCommands {
@@ -209,6 +212,7 @@ public final class AgentCommands {
                 .setCpuCores(vm.cpuCores())
                 .setMemoryBytes(vm.memoryBytes())
                 .setOwnershipIndex(vm.ownershipIndex())
+                .setGenerationId(generationId(vm))
                 .setBoot(Boot.newBuilder()
                         .setKernel(vm.boot().kernel())
                         .setInitrd(vm.boot().initrd())
@@ -241,6 +245,11 @@ public final class AgentCommands {
                                 : disk(disk)));
         vm.nics().forEach(nic -> result.addNics(nic(nic)));
         return result.addAllGenerations(generations(generations)).build();
+    }
+
+    private static String generationId(Vm vm) {
+        byte[] text = Generations.id(vm).getBytes(StandardCharsets.UTF_8);
+        return text.length == 0 ? "" : UUID.nameUUIDFromBytes(text).toString();
     }
 
     private static Hardware hardware(io.holdfast.core.inventory.Hardware hardware) {
@@ -309,6 +318,7 @@ public final class AgentCommands {
                 .setIntelNic(hardware.devices().nicModel() == NicModel.E1000E)
                 .setWindows(hardware.devices().windows())
                 .setSecureBoot2023(hardware.devices().secureBoot2023())
+                .setTimeZone(hardware.devices().timeZone())
                 .build();
     }
 

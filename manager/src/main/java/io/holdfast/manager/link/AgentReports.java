@@ -2,6 +2,7 @@ package io.holdfast.manager.link;
 
 import io.holdfast.core.Event;
 import io.holdfast.core.cpu.Architecture;
+import io.holdfast.core.dates.TimeZones;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestCpu;
 import io.holdfast.core.health.GuestHeartbeat;
@@ -291,7 +292,10 @@ public final class AgentReports {
                         .map(slot -> new Slot(
                                 device(slot.getDevice(), disks), slot.getPci(), slot.getUnit(), slot.getScsi()))
                         .filter(Slot::possible)
-                        .toList());
+                        .toList(),
+                layout.getTimeZone().isEmpty()
+                        ? ""
+                        : TimeZones.find(layout.getTimeZone()).orElse(""));
     }
 
     /** An agent calls a disk without a serial number by its datastore and a digest of its volume. */

@@ -2,7 +2,7 @@ package io.holdfast.manager.sites;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.inventory.ClusterId;
-import io.holdfast.core.inventory.Subnet;
+import io.holdfast.core.network.Subnet;
 import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.http.Answers;
 import io.holdfast.manager.http.Route;

@@ -366,32 +366,11 @@ final class ReplicaRecovery {
                                                 3),
                         false))
                 .toList();
-        return new Vm(
-                        new VmId(task.id()),
-                        order.newName(),
-                        vm.cpuCores(),
-                        vm.memoryBytes(),
-                        vm.disks(),
-                        vm.nics(),
-                        vm.boot(),
-                        vm.requested(),
-                        vm.priority(),
-                        vm.ownershipIndex(),
-                        vm.ha(),
-                        vm.hardware(),
-                        vm.next(),
-                        vm.tags(),
-                        vm.notes(),
-                        vm.schedule(),
-                        vm.shutdown(),
-                        vm.slots(),
-                        vm.contact(),
-                        "",
-                        vm.folder(),
-                        vm.limits(),
-                        vm.cpu(),
-                        vm.nestedVirtualization(),
-                        vm.replica())
+        return vm.but()
+                .id(new VmId(task.id()))
+                .name(order.newName())
+                .displayName("")
+                .build()
                 .withNics(nics);
     }
 

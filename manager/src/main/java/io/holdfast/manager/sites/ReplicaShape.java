@@ -56,6 +56,7 @@ final class ReplicaShape {
                 .requested(vm.requested())
                 .ownershipIndex(vm.ownershipIndex())
                 .replica(vm.replica())
+                .generation(vm.generation())
                 .build();
     }
 

@@ -36,6 +36,7 @@ import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.Instants;
+import io.holdfast.manager.vms.VmText;
 import io.holdfast.manager.volumes.FirmwareVolumes;
 import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.work.Workers;
@@ -384,8 +385,15 @@ public final class SnapshotRoutes {
     /** One that is gone already was to be deleted. */
     private static Answer rendered(State state, SnapshotId id, int status) {
         Snapshot snapshot = state.snapshots().get(id);
+        List<Api.Text> warnings = status == 201 && SnapshotWorks.freezeFailed(state, id)
+                ? List.of(VmText.GUEST_NOT_FROZEN.of().text())
+                : null;
         return snapshot == null
                 ? new Answer(204, "")
-                : new Answer(status, SnapshotView.snapshot(state, snapshot).toString());
+                : new Answer(
+                        status,
+                        SnapshotView.snapshot(state, snapshot)
+                                .warnings(warnings)
+                                .toString());
     }
 }

@@ -97,6 +97,8 @@ final class AddedFields {
                             + "\"moveBytesPerSecond\":0}"),
             Field.of(GuestDevices.class, "secureBoot2023", "false"),
             Field.of(GuestDevices.class, "passthrough", "[]"),
+            Field.of(GuestDevices.class, "timeZone", "\"\""),
+            Field.of(Vm.class, "generation", "0"),
             Field.of(Host.class, "deviceLabels", "[]"),
             Field.of(Host.class, "site", "\"\""),
             Field.of(Rule.VmHost.class, "sites", "[]"),

@@ -3,8 +3,10 @@ package io.holdfast.manager.vms;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.customization.GuestAddress;
+import io.holdfast.manager.customization.NewCustomization;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
@@ -14,15 +16,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What cloud-init in a new guest reads: its data source NoCloud, and its network configuration, version 2. All of it is
  * written as JSON, which YAML contains: nothing that somebody types can become another setting.
  */
-final class CloudInit {
+public final class CloudInit {
     /** Of a seed: a floppy disk's. */
-    static final long SEED_BYTES = 2880 * 1024;
+    public static final long SEED_BYTES = 2880 * 1024;
 
+    private static final int MAX_HOST_NAME = 253;
+    private static final String HOST_NAME = NewCustomization.LABEL + "([.]" + NewCustomization.LABEL + ")*";
     private static final String USER = "[a-z_][a-z0-9_-]{0,31}";
     private static final String PUBLIC_KEY = "(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]+( .*)?";
 
@@ -31,26 +36,35 @@ final class CloudInit {
     /** The files of the seed, by their names. */
     static Map<String, String> contents(Fields fields, VmId id, String vmName, List<Nic> nics, Consumer<Words> warn) {
         Map<String, String> result = new LinkedHashMap<>();
-        String hostName = fields.text("hostName", vmName);
-        if (!hostName.matches("[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?")) {
+        String hostName = fields.text("hostName", vmName.replace('_', '-'));
+        if (hostName.length() > MAX_HOST_NAME || !hostName.matches(HOST_NAME)) {
             throw ProblemException.about(fields.path("hostName"), ProblemText.GUEST_NAME, hostName);
         }
-        result.put(
-                "meta-data",
-                object().put("instance-id", id.value())
-                        .put("local-hostname", hostName)
-                        .toString());
+        result.put("meta-data", metaData(id, hostName));
         result.put(
                 "user-data",
                 fields.has("userData")
                         ? UserData.checked(fields.path("userData"), fields.text("userData"), warn)
                         : userData(fields));
-        Fields address = fields.object("network");
-        if (address != null) {
-            result.put("network-config", network(address, nics));
+        GuestAddress address = GuestAddress.read(fields, nics);
+        // Without a configuration, cloud-init asks by DHCP on one adapter.
+        if (address != null || nics.size() > 1) {
+            result.put("network-config", network(address, nics, hostName));
         }
         fields.end();
         return result;
+    }
+
+    /**
+     * The files for a copy of a guest with new MAC addresses. Cloud-init sets the network up only for a new instance.
+     * The accounts stay as they are, and the original's commands do not run again.
+     */
+    public static Map<String, String> contentsOfCopy(Vm copy) {
+        String hostName = copy.name().replaceAll("[._]", "-");
+        return Map.of(
+                "meta-data", metaData(copy.id(), hostName),
+                "user-data", "#cloud-config\n{\"users\":[]}\n",
+                "network-config", network(null, copy.nics(), hostName));
     }
 
     private static String userData(Fields fields) {
@@ -83,26 +97,46 @@ final class CloudInit {
         return "#cloud-config\n" + config + "\n";
     }
 
-    /** Of the first network card; cloud-init asks by DHCP where nothing is said. */
-    private static String network(Fields fields, List<Nic> nics) {
-        if (nics.isEmpty()) {
-            throw ProblemException.about("nics", ProblemText.ADDRESS_WITHOUT_ADAPTER);
-        }
+    /** As after a customization: the first adapter has the address, the others ask by DHCP and hold no boot up. */
+    private static String network(@Nullable GuestAddress asked, List<Nic> nics, String hostName) {
         ObjectNode config = object().put("version", 2);
-        ObjectNode card = config.putObject("ethernets").putObject("nic0");
-        card.putObject("match").put("macaddress", nics.getFirst().mac());
-        GuestAddress asked = GuestAddress.of(fields);
+        ObjectNode cards = config.putObject("ethernets");
+        for (int index = 0; index < nics.size(); index++) {
+            ObjectNode card = cards.putObject("nic" + index);
+            card.putObject("match").put("macaddress", nics.get(index).mac());
+            if (index > 0 || !nics.get(index).connected()) {
+                card.put("optional", true);
+            }
+            if (index > 0 || asked == null) {
+                card.put("dhcp4", true).put("dhcp-identifier", "mac");
+            } else {
+                putAddress(card, asked, hostName);
+            }
+        }
+        return config.toString();
+    }
+
+    private static void putAddress(ObjectNode card, GuestAddress asked, String hostName) {
         card.putArray("addresses").add(asked.address());
         if (!asked.gateway().isEmpty()) {
             card.putArray("routes")
                     .addObject()
-                    .put("to", asked.gateway().contains(":") ? "::/0" : "0.0.0.0/0")
+                    .put("to", asked.ipv6() ? "::/0" : "0.0.0.0/0")
                     .put("via", asked.gateway());
         }
-        if (fields.has("nameServers")) {
-            asked.nameServers().forEach(card.putObject("nameservers").putArray("addresses")::add);
+        if (!asked.nameServers().isEmpty()) {
+            ObjectNode resolver = card.putObject("nameservers");
+            asked.nameServers().forEach(resolver.putArray("addresses")::add);
+            if (hostName.contains(".")) {
+                resolver.putArray("search").add(hostName.substring(hostName.indexOf('.') + 1));
+            }
         }
-        return config.toString();
+    }
+
+    private static String metaData(VmId id, String hostName) {
+        return object().put("instance-id", id.value())
+                .put("local-hostname", hostName)
+                .toString();
     }
 
     private static ObjectNode object() {

@@ -339,7 +339,12 @@ public final class NewVm {
                 AnswerIsos.SIZE_BYTES);
         made.put(iso, asked.files());
         customization = asked.customization().withIso(iso.id());
-        return plain.withHardware(plain.hardware().with(new Hardware.Disc(iso.datastore(), iso.file())));
+        Hardware hardware = plain.hardware().with(new Hardware.Disc(iso.datastore(), iso.file()));
+        // Windows reads the clock in the zone that Setup gives it, whatever the template's was.
+        return plain.withHardware(
+                asked.timeZone().isEmpty()
+                        ? hardware
+                        : hardware.withDevices(hardware.devices().withTimeZone(asked.timeZone())));
     }
 
     /** The disks of a clone may have any numbers. */

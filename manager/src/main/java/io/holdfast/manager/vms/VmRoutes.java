@@ -158,7 +158,13 @@ public final class VmRoutes {
             creations.add(context, loop, vm, asked, warnings);
         } else {
             SnapshotWorks.Store store = (cause, request) -> writes.carryOut(context, loop, cause, request);
-            clones.with(loop, store, snapshot, () -> creations.add(context, loop, vm, asked, warnings));
+            clones.with(loop, store, snapshot, () -> {
+                List<Words> all = new ArrayList<>(warnings);
+                if (SnapshotWorks.freezeFailed(loop.state(), snapshot.id())) {
+                    all.add(VmText.GUEST_NOT_FROZEN.of());
+                }
+                creations.add(context, loop, vm, asked, all);
+            });
         }
     }
 

@@ -3,12 +3,13 @@ package io.holdfast.manager.vms;
 import io.holdfast.manager.problem.Catalogue;
 
 /** Answers to making and changing a VM. */
-enum VmText implements Catalogue {
+public enum VmText implements Catalogue {
     PLUG_BESIDE_FREE_PLACE,
     LEFT_LAST_BACKUP_POLICY,
     FIRMWARE_DATASTORE,
     FIRMWARE_VOLUME,
     TPM_STATE,
+    GUEST_NOT_FROZEN,
     TEMPLATE_FIRST_DISK,
     NO_MIGRATION,
     USER_DATA_KIND,

@@ -130,7 +130,8 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
                     before.windows(),
                     before.drivers(),
                     before.secureBoot2023(),
-                    before.passthrough());
+                    before.passthrough(),
+                    before.timeZone());
             return vm.withDisks(disks).withHardware(vm.hardware().withDevices(after));
         } catch (HostSessions.Refusal refused) {
             throw VolumeText.IMPORT_NOT_CONVERTED.refusal(host.name(), vm.name(), String.valueOf(refused.getMessage()));

@@ -2,6 +2,7 @@ package io.holdfast.manager.volumes;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.health.VmStatus;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
@@ -19,6 +20,7 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.LongCall;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.view.VmView;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.SaveMemory;
 import io.holdfast.protocol.agent.SnapshotRun;
@@ -68,6 +70,19 @@ public final class SnapshotWorks {
     /** The id of the clone for which this snapshot is taken. */
     public static String cloneOf(SnapshotId id) {
         return id.value().substring(OF_CLONE.length());
+    }
+
+    /** Whether the guest has a guest agent, which has not frozen it for this new snapshot of its disks. */
+    public static boolean freezeFailed(State state, SnapshotId id) {
+        return state.snapshots().get(id) instanceof Snapshot taken
+                && taken.stage() == Snapshot.Stage.READY
+                && !taken.frozen()
+                && taken.memory() == null
+                && state.vms().get(taken.vm()) instanceof Vm vm
+                && state.guestPlacement(vm.id()) instanceof Placement placement
+                && placement.live()
+                && VmView.served(state, vm, placement) instanceof VmStatus status
+                && status.heartbeat().answered();
     }
 
     public static boolean isOfClone(SnapshotId id) {

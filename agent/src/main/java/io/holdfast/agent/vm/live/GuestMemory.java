@@ -286,6 +286,7 @@ public final class GuestMemory {
         try {
             parts.hypervisor().resume(run.uuid());
             announce(run);
+            growBack(run, FirmwareVolume.guestDisks(written));
         } catch (Hypervisor.Failure e) {
             LOG.warn("VM {} has its memory, and is let run again: {}", run.vmId(), e.getMessage());
         }
@@ -301,6 +302,21 @@ public final class GuestMemory {
         flush(run);
         if (snapshots.firmware(run, work) instanceof RunFirmware firmware) {
             firmware.deleteSnapshot(work.getTag());
+        }
+    }
+
+    /** A snapshot brings its former sizes back. The guest learns of the present ones as of any growth while it runs. */
+    private void growBack(LocalRun run, List<Disk> disks) {
+        for (Disk disk : disks) {
+            try {
+                Node node = snapshots.nodes(run.uuid(), List.of(disk)).getFirst();
+                String error = node.sizeBytes() < disk.getSizeBytes() ? snapshots.resize(run, disk, node) : "";
+                if (!error.isEmpty()) {
+                    throw new IOException(error);
+                }
+            } catch (IOException | Hypervisor.Failure | IllegalArgumentException e) {
+                LOG.warn("disk {} of VM {} doesn't grow: {}", disk.getVolume(), run.vmId(), e.getMessage());
+            }
         }
     }
 

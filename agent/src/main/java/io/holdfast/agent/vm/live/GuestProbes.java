@@ -73,7 +73,8 @@ public final class GuestProbes {
 
     /** A guest may name any address, so none counts that leads to this host's loopback or to a link's own services. */
     private Optional<String> address(LocalRun run) throws Hypervisor.Failure, InterruptedException {
-        return GuestAnswers.facts("", ask(run, GuestAnswers.INTERFACES)).getAddressesList().stream()
+        String interfaces = ask(run, GuestAnswers.INTERFACES);
+        return GuestAnswers.facts("", interfaces, GuestAnswers.macs(hypervisor, run.uuid())).getAddressesList().stream()
                 .filter(GuestProbes::ordinary)
                 .findFirst();
     }

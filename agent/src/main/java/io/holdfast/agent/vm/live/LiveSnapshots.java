@@ -135,6 +135,15 @@ public final class LiveSnapshots {
         return command.hasGrowDisk() ? grow(command) : snapshot(command);
     }
 
+    /** Gives the disk of a running QEMU the size of its record. Returns QEMU's error, or an empty text. */
+    String resize(LocalRun run, Disk disk, Node node) throws IOException, Hypervisor.Failure {
+        parts.drivers().makeRoom(List.of(disk), parts.environment().get().datastores(), 0);
+        JsonObject size = new JsonObject();
+        size.addProperty("node-name", node.name());
+        size.addProperty("size", disk.getSizeBytes());
+        return qmp(run.uuid()).send("block_resize", size).error();
+    }
+
     private CommandResult grow(Command command) {
         GrowDisk asked = command.getGrowDisk();
         String id = command.getOperationId();
@@ -152,13 +161,7 @@ public final class LiveSnapshots {
                         "the disk has " + node.sizeBytes()
                                 + " bytes already, and is never made smaller; ask for at least so many");
             }
-            parts.drivers()
-                    .makeRoom(
-                            List.of(asked.getDisk()), parts.environment().get().datastores(), 0);
-            JsonObject size = new JsonObject();
-            size.addProperty("node-name", node.name());
-            size.addProperty("size", asked.getDisk().getSizeBytes());
-            String error = qmp(run.uuid()).send("block_resize", size).error();
+            String error = resize(run, asked.getDisk(), node);
             return error.isEmpty() ? Results.done(id) : Results.failed(id, error);
         } catch (IllegalArgumentException e) {
             return Results.refused(id, "not-begun", String.valueOf(e.getMessage()));

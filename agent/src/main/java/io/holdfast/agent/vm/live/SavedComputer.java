@@ -26,6 +26,9 @@ import org.xml.sax.SAXException;
 final class SavedComputer {
     private static final String VENDOR = "vendor=";
 
+    /** Among the words if the guest has a generation id. Memory of a guest without that device can't take it on. */
+    private static final String GENERATION_ID = "genid";
+
     /** Libvirt rounds a guest's memory up. */
     private static final long ROUNDING_BYTES = 8L << 20;
 
@@ -77,6 +80,9 @@ final class SavedComputer {
             boolean off = Set.of("disable", "forbid").contains(feature.getAttribute("policy"));
             words.add((off ? "-" : "+") + feature.getAttribute("name"));
         }
+        if (!Dom.elements(domain, GENERATION_ID).isEmpty()) {
+            words.add(GENERATION_ID);
+        }
         return String.join(" ", words);
     }
 
@@ -127,7 +133,10 @@ final class SavedComputer {
             Element model = add(cpu, "model");
             model.setAttribute("fallback", "forbid");
             model.setTextContent(words.get(1));
-            words.stream().skip(2).forEach(word -> addWord(cpu, word));
+            words.stream().skip(2).filter(word -> !word.equals(GENERATION_ID)).forEach(word -> addWord(cpu, word));
+            if (!words.contains(GENERATION_ID)) {
+                Dom.elements(domain, GENERATION_ID).forEach(domain::removeChild);
+            }
             return Dom.text(definition);
         } catch (ParserConfigurationException | SAXException | IOException | TransformerException e) {
             throw new IllegalArgumentException("the VM's definition can't be given its CPU: " + e.getMessage(), e);

@@ -24,7 +24,7 @@ class GuestProbesTest {
     private final GuestProbes probes = new GuestProbes(running(), (Hypervisor) Proxy.newProxyInstance(
             Hypervisor.class.getClassLoader(),
             new Class<?>[] {Hypervisor.class},
-            (proxy, method, arguments) -> answer((String) arguments[1])));
+            (proxy, method, arguments) -> arguments.length == 1 ? "<domain/>" : answer((String) arguments[1])));
 
     private static LocalRuns running() {
         LocalRuns runs = new LocalRuns();

@@ -4,6 +4,7 @@ import io.holdfast.core.About;
 import io.holdfast.core.Change;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.SharedVolumes;
+import io.holdfast.core.guests.Generations;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
@@ -63,7 +64,9 @@ public final class Settling {
         }
         List<Disk> whole = among(vm, told.disks());
         told.kept().forEach(kept -> keep(turn, vm, kept));
-        turn.put(vm.withDisks(whole).withReplica(vm.part().settledOn(told.point())));
+        turn.put(Generations.renew(vm, turn.wall())
+                .withDisks(whole)
+                .withReplica(vm.part().settledOn(told.point())));
         turn.tell(Message.REPLICA_SETTLED, About.of(vm.id()), vm.name());
         if (told.fellBack()) {
             turn.tell(Message.REPLICA_POINT_LOST, About.of(vm.id()), vm.name());

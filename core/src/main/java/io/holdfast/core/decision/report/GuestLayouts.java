@@ -26,6 +26,9 @@ final class GuestLayouts {
         if (layout == null || vm == null || turn.haFrozen()) {
             return;
         }
+        if (!layout.timeZone().isEmpty()) {
+            vm = keepTimeZone(turn, vm, layout.timeZone());
+        }
         List<Slot> seen = seen(vm, layout);
         if (!vm.slots().containsAll(seen) || !vm.hardware().machineVersion().equals(layout.machineVersion())) {
             Vm following = Slots.fixed(vm.withSlots(merged(vm.slots(), seen))).runningOn(layout.machineVersion());
@@ -33,6 +36,19 @@ final class GuestLayouts {
                 turn.put(following);
             }
         }
+    }
+
+    /** The next host may be in another zone, and the guest's clock would jump there. */
+    private static Vm keepTimeZone(StepDraft turn, Vm vm, String zone) {
+        Vm later = vm.atNextStart();
+        if (!vm.hardware().devices().windows()
+                || !vm.hardware().devices().timeZone().isEmpty()) {
+            return vm;
+        }
+        Vm kept = later.withHardware(later.hardware().orTimeZone(zone))
+                .waitingFor(vm.withHardware(vm.hardware().orTimeZone(zone)));
+        turn.put(kept);
+        return kept;
     }
 
     /** The guest's slots, without those of devices that the record does not have. */

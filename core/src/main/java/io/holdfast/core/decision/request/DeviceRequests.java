@@ -14,6 +14,7 @@ import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.decision.recovery.WritesInFlight;
+import io.holdfast.core.guests.Generations;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -84,7 +85,9 @@ final class DeviceRequests {
             if (live != null && AddedLease.needed(live, disk) && plug.guard() instanceof Guard guard) {
                 turn.guard(plug.vm(), new LeaseGeneration(disk.datastore(), guard.generation()));
             }
-            turn.put(changed);
+            // The successor of a removed disk may be an older copy of it.
+            boolean exchanged = live == null && !Slots.of(present).vacated().isEmpty();
+            turn.put(exchanged ? Generations.renew(changed, turn.wall()) : changed);
             SharedVolumes.changed(turn);
         }
         return rejected;

@@ -12,6 +12,7 @@ import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.Settling;
+import io.holdfast.core.guests.Generations;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -250,7 +251,11 @@ final class SnapshotRequests {
                 turn.change(new Change.PutSnapshot(other.ready(other.frozen()))); // This one is wanted now.
             }
         }
-        begin(turn, Objects.requireNonNull(turn.vms().get(vm.id())), snapshot, Snapshot.Stage.REVERTING);
+        Vm renewed = Generations.renew(turn.vm(vm.id()), turn.wall());
+        if (!renewed.equals(turn.vm(vm.id()))) {
+            turn.put(renewed);
+        }
+        begin(turn, renewed, snapshot, Snapshot.Stage.REVERTING);
         if (half) {
             DiskWork.mayBeHalfDone(turn, vm.id());
         }

@@ -18,6 +18,7 @@ import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.decision.recovery.Shutdowns;
+import io.holdfast.core.guests.Generations;
 import io.holdfast.core.health.MachineVersions;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
@@ -64,7 +65,9 @@ final class VmRequests {
         }
         Rejected rejected = Validation.vm(turn, vm, null);
         if (rejected == null) {
-            turn.put(startable(turn, vm).withOwnershipIndex(index).withShutdown(null));
+            turn.put(Generations.renew(startable(turn, vm), turn.wall())
+                    .withOwnershipIndex(index)
+                    .withShutdown(null));
             if (vm.requested() == RequestedState.STARTED) {
                 wantRunning(turn, vm, true);
             }
@@ -91,7 +94,11 @@ final class VmRequests {
             return Rejected.unknown(asked.id());
         }
         Vm before = DiskValidation.canonical(turn, present);
-        Vm vm = DiskValidation.canonical(turn, asked.atNextStart()).withReplica(present.replica());
+        Vm vm = DiskValidation.canonical(turn, asked.atNextStart())
+                .but()
+                .replica(present.replica())
+                .generation(present.generation())
+                .build();
         // Proofs are sought for the disks of this record: they must be the disks that the live run has.
         boolean sameDevices = before.disks().equals(vm.disks())
                 && before.nics().equals(vm.nics())
@@ -121,6 +128,11 @@ final class VmRequests {
                     .withOwnershipIndex(before.ownershipIndex())
                     .withShutdown(before.shutdown())
                     .withRequested(before.requested());
+            // Reverts are not counted while a VM lacks the device.
+            if (!before.hardware().devices().windows()
+                    && !before.atNextStart().hardware().devices().windows()) {
+                changed = Generations.renew(changed, turn.wall());
+            }
             turn.put(changed);
             SharedVolumes.changed(turn);
             request(turn, changed, asked.requested(), vm.requested() != before.requested());

@@ -1,5 +1,6 @@
-package io.holdfast.core.inventory;
+package io.holdfast.core.network;
 
+import io.holdfast.core.inventory.NetworkAddress;
 import org.jspecify.annotations.Nullable;
 
 /** An IPv4 network. */
