@@ -264,6 +264,7 @@ export function adaptCluster(source: Schemas["Cluster"]): Cluster {
     id: source.id,
     name: source.name,
     networks: source.networks ?? [],
+    antiSpoofing: source.antiSpoofing,
     architecture: source.architecture,
     racks: source.racks ?? [],
     sites: source.sites ?? [],

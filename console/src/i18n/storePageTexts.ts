@@ -37,6 +37,14 @@ export const storePageEn = {
     kind: "Kind",
     bridge: "Bridge on each host",
     portGroup: "Port group of {{name}}",
+    filtered: "On",
+    unfiltered: "Off",
+    filter: "Switch anti-spoofing on",
+    unfilter: "Switch anti-spoofing off",
+    filterEffect:
+      "Guests of {{name}} will send only from their own MAC addresses, and without VLAN tags. This holds at once, and cuts off those that need more, such as nested hypervisors and virtual routers.",
+    unfilterEffect:
+      "Every guest of {{name}} will be able to take the traffic of its neighbours, and to reach each VLAN of the bridge's uplink.",
     none: "There is no network yet. A host brings its bridges along when it joins.",
     unknown: "There is no network {{name}}.",
     lacks: "Lacks this network",
@@ -87,6 +95,13 @@ export const storePageZh: typeof storePageEn = {
     kind: "类型",
     bridge: "各主机上的网桥",
     portGroup: "{{name}} 的端口组",
+    filtered: "已开启",
+    unfiltered: "已关闭",
+    filter: "开启防欺骗",
+    unfilter: "关闭防欺骗",
+    filterEffect:
+      "{{name}} 的客户机将只能使用自己的 MAC 地址发送，且不能带 VLAN 标签。此设置立即生效，嵌套虚拟化主机和虚拟路由器等需要更多权限的客户机将会断网。",
+    unfilterEffect: "{{name}} 的每台客户机都将能够截取其他客户机的流量，并访问网桥上行链路上的所有 VLAN。",
     none: "还没有网络。主机加入时会带入其网桥。",
     unknown: "网络 {{name}} 不存在。",
     lacks: "没有此网络",

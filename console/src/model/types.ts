@@ -226,6 +226,8 @@ export interface Cluster {
   architecture?: Schemas["Architecture"];
   /** Those that any of its hosts has. */
   networks: readonly string[];
+  /** Of each network of Linux bridges. */
+  antiSpoofing?: Readonly<Record<string, boolean>>;
   racks: readonly string[];
   sites: readonly string[];
   haMode: Schemas["HaMode"];

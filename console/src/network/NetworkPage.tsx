@@ -14,6 +14,7 @@ import { vmsTab } from "../common/thingTabs";
 import { useWords } from "../common/Words";
 import { hostActions } from "../hosts/hostActions";
 import { byName } from "../model/cluster";
+import { AntiSpoofing } from "./AntiSpoofing";
 import { BridgeState, bridgeOf } from "./BridgeState";
 import { Switches } from "./NetworksPage";
 import { kindOf, VmCount, vlanOf } from "./NetworkTable";
@@ -85,6 +86,7 @@ function Summary({ network }: Props) {
         lines={[
           [words.t("networkPage.kind"), kindOf(network, words)],
           ["VLAN", vlanOf(network, words)],
+          [words.t("networks.antiSpoofing"), <AntiSpoofing key="filter" network={network} />],
           [words.t("thing.cluster"), <ClusterLink key="cluster" cluster={{ name: network.clusterName }} />],
           [
             words.t("thing.hosts"),

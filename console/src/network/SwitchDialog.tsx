@@ -80,7 +80,7 @@ export function SwitchDialog({ edited, taken, busy, error, onSave, onClose }: Pr
           )}
         </Rows>
         <h3>{words.t("networks.portGroups")}</h3>
-        <Rows name={["portGroups"]} add={words.t("networks.addPortGroup")}>
+        <Rows name={["portGroups"]} add={words.t("networks.addPortGroup")} fresh={{ antiSpoofing: true }}>
           {(at) => <PortGroupFields group={at} />}
         </Rows>
       </Form>
@@ -92,6 +92,12 @@ export function SwitchDialog({ edited, taken, busy, error, onSave, onClose }: Pr
 
 function PortGroupFields({ group }: { group: number }) {
   const words = useWords();
+  const form = Form.useFormInstance();
+  const isTrunk = Boolean(Form.useWatch(["portGroups", group, "trunk"], form));
+  // A trunk can have no anti-spoofing.
+  const followTrunk = (trunk: string) => {
+    if (Boolean(trunk) !== isTrunk) form.setFieldValue(["portGroups", group, "antiSpoofing"], !trunk);
+  };
   return (
     <>
       <div className="net-fields">
@@ -102,10 +108,10 @@ function PortGroupFields({ group }: { group: number }) {
           <InputNumber precision={0} />
         </Form.Item>
         <Form.Item name={[group, "trunk"]} label={words.t("networks.trunk")}>
-          <Input placeholder="10,20-29" />
+          <Input placeholder="10,20-29" onChange={(event) => followTrunk(event.target.value)} />
         </Form.Item>
         <Form.Item name={[group, "antiSpoofing"]} label={words.t("networks.antiSpoofing")} valuePropName="checked">
-          <Checkbox />
+          <Checkbox disabled={isTrunk} />
         </Form.Item>
       </div>
       <Rows name={[group, "addresses"]} add={words.t("networks.addAddress")}>
@@ -144,10 +150,12 @@ function PortGroupFields({ group }: { group: number }) {
 function Rows({
   name,
   add,
+  fresh = {},
   children,
 }: {
   name: (string | number)[];
   add: string;
+  fresh?: object;
   children: (at: number) => ReactNode;
 }) {
   const words = useWords();
@@ -173,7 +181,7 @@ function Rows({
               />
             </div>
           ))}
-          <Button type="link" onClick={() => list.add({})}>
+          <Button type="link" onClick={() => list.add(fresh)}>
             {add}
           </Button>
         </>

@@ -4,7 +4,10 @@ import { byName } from "../model/cluster";
 import type { Cluster, Network } from "../model/types";
 
 /** A port group of a distributed switch, or else a bridge that each host has. */
-export type KnownNetwork = Network & { group?: Schemas["PortGroup"] & { switch: Schemas["Switch"] } };
+export type KnownNetwork = Network & {
+  group?: Schemas["PortGroup"] & { switch: Schemas["Switch"] };
+  antiSpoofing: boolean;
+};
 
 export const switchesQuery = (cluster: string) => ({
   queryKey: ["switches", cluster],
@@ -26,6 +29,7 @@ export function networksOf(cluster: Cluster, switches: readonly Schemas["Switch"
       clusterId: cluster.id,
       clusterName: cluster.name,
       group: groups.get(name),
+      antiSpoofing: groups.get(name)?.antiSpoofing ?? cluster.antiSpoofing?.[name] ?? false,
     }))
     .sort(byName);
 }

@@ -108,6 +108,16 @@ export async function switches({ person, manager }) {
   const remove = person.confirmed(person.button("networks.remove"));
   await person.press("NetworksPage DELETE /clusters/{cluster}/switches/{switch}", remove);
   await manager.until(`${cluster}/switches`, ({ items }) => items.length === 0);
+
+  await person.open("/networks/business");
+  for (const [button, on] of [
+    ["networkPage.unfilter", false],
+    ["networkPage.filter", true],
+  ]) {
+    await person.button(button).click();
+    await person.submit("AntiSpoofing PATCH /clusters/{cluster}");
+    assert.equal((await manager.get(cluster)).antiSpoofing.business, on);
+  }
 }
 
 export async function notifications({ person, manager, scene }) {

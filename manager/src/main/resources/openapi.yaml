@@ -5707,6 +5707,7 @@ components:
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
         hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
         managementSites: {type: object, additionalProperties: {type: string}, description: 'By address, the site of each management node or arbiter that is no host. A change keeps the other addresses; an empty site removes one'}
+        antiSpoofing: {type: object, additionalProperties: {type: boolean}, description: 'For each network of Linux bridges, whether its guests send only from their own MAC addresses and have no VLANs. A new network has true'}
         moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
@@ -5799,6 +5800,7 @@ components:
         degradedAction: {$ref: '#/components/schemas/DegradedAction'}
         hardwareAction: {$ref: '#/components/schemas/HardwareAction'}
         managementSites: {type: object, additionalProperties: {type: string}, description: 'By address, the site of each management node or arbiter that is no host. A change keeps the other addresses; an empty site removes one'}
+        antiSpoofing: {type: object, additionalProperties: {type: boolean}, description: 'Switches the anti-spoofing of the named networks of Linux bridges, also for the guests that run'}
         moves: {$ref: '#/components/schemas/MoveSettings'}
         haMode: {$ref: '#/components/schemas/HaMode'}
         missedReports: {type: integer, minimum: 3, maximum: 100, description: Silence alone decides nothing before this many missed reports}
@@ -6123,7 +6125,7 @@ components:
         name: {type: string, description: The network that VMs name}
         vlan: {type: integer, description: '1 to 4094; 0: untagged'}
         trunk: {type: string, description: 'VLANs that guests tag themselves, such as `10,20-29`'}
-        antiSpoofing: {type: boolean, description: A VM may send only from its own MAC address}
+        antiSpoofing: {type: boolean, description: 'A VM may send only from its own MAC address. Default: true, except for a trunk, and for a port group that has it off already'}
         addresses:
           type: array
           description: A VM that is listed may send only from its listed IP addresses or subnets

@@ -279,7 +279,15 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         switches = new Switches(configuration.stateDirectory(), links::linked, reachable, this::changed);
         hostNetworks = new HostNetworks(configuration.stateDirectory(), links::linked, reachable);
         networks = new Networks(
-                configuration.hostId(), welcomes, links, switches, hardware, localRuns, hypervisor, this::changed);
+                configuration.hostId(),
+                welcomes,
+                links,
+                switches,
+                hardware,
+                localRuns,
+                waits::frozen,
+                hypervisor,
+                this::changed);
         target = new MigrationTarget(parts, networks::broken);
         migrations = new MigrationPort(configuration, certificate, tracking);
         source = new MigrationSource(
@@ -310,7 +318,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         leaderWord = new LeaderWord(welcomes, arbiter, leases, this::tellKeeper);
         desk = new CommandDesk(
                 epochs,
-                command -> switches.behindFilters(work(command).within(localRuns.turns()))
+                command -> networks.behindFilters(work(command).within(localRuns.turns()))
                         .after(tuning.weights()::take));
     }
 

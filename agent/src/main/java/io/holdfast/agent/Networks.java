@@ -4,17 +4,21 @@ import static io.holdfast.agent.Workers.daemon;
 
 import io.holdfast.agent.libvirt.LibVirtConnection;
 import io.holdfast.agent.libvirt.LibVirtTuning;
+import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.link.HardwareLook;
 import io.holdfast.agent.link.ManagementInterfaces;
 import io.holdfast.agent.link.ManagerLinks;
 import io.holdfast.agent.link.PeerWatch;
 import io.holdfast.agent.link.ReportContent;
 import io.holdfast.agent.network.Bridges;
+import io.holdfast.agent.network.GuestAnnouncer;
 import io.holdfast.agent.network.Switches;
+import io.holdfast.agent.network.TapFilters;
 import io.holdfast.agent.network.TapKeeper;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.system.Links;
 import io.holdfast.agent.vm.DomainXml;
+import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.LocalRuns;
 import io.holdfast.protocol.agent.BridgeStatus;
 import io.holdfast.protocol.agent.Network;
@@ -25,12 +29,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** All that watches this host's networks, and their part of a report. */
 final class Networks {
     private final WelcomeMemory welcomes;
     private final Switches switches;
+    private final TapFilters filters;
     private final TapKeeper taps;
+    private final GuestAnnouncer announcer;
     private final ManagementInterfaces management;
     private final PeerWatch peers;
     private final Links links = new Links();
@@ -44,6 +53,7 @@ final class Networks {
             Switches switches,
             HardwareLook hardware,
             LocalRuns runs,
+            Predicate<LocalRun> frozen,
             LibVirtConnection libvirt,
             Runnable changed) {
         this.welcomes = welcomes;
@@ -51,19 +61,24 @@ final class Networks {
         bridges = new Bridges(hardware::hasAddress);
         management = new ManagementInterfaces(managers::addresses);
         peers = new PeerWatch(hostId, () -> welcomes.last().getPeersList(), System::nanoTime);
-        taps = new TapKeeper(
-                runs,
-                libvirt,
-                new LibVirtTuning(libvirt),
-                switches,
-                () -> welcomes.networksByBridge().keySet(),
-                changed);
+        filters = new TapFilters(runs, welcomes::last);
+        Supplier<Set<String>> names = () -> welcomes.networksByBridge().keySet();
+        taps = new TapKeeper(runs, libvirt, new LibVirtTuning(libvirt), switches, filters, names, changed);
+        announcer =
+                new GuestAnnouncer(runs, frozen, libvirt, bridges, names, taps::vmsOf, Workers.bounded("announce", 4));
+    }
+
+    /** The same work, but each adapter that it gives a guest has its filter first. */
+    CommandDesk.Work behindFilters(CommandDesk.Work work) {
+        return switches.behindFilters(
+                new CommandDesk.Work(work.executor(), command -> filters.carryOut(command, work.action())));
     }
 
     void start() {
         daemon("routes", management);
         daemon("switches", switches);
         daemon("taps", taps);
+        daemon("announcer", announcer);
         daemon("peers", peers);
     }
 

@@ -7,6 +7,7 @@ import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CpuAllocation;
@@ -54,6 +55,9 @@ class LiveDevicesTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String VM = "6f9619ff-8b86-4d01-b42d-00c04fc964ac";
     private static final String MAC = "52:54:00:00:00:07";
+    private static final String TAP = DomainXml.tap(VM, 1, MAC);
+    private static final String FRAMES =
+            Path.of("src/test/resources/frames.py").toAbsolutePath().toString();
     private static final int SLOT = 3;
     private static final int PCI_SLOT = 3;
     private static final Pattern ADAPTER_PORTS =
@@ -64,6 +68,7 @@ class LiveDevicesTest {
     @TempDir(factory = DiskDirectory.class)
     static Path directory;
 
+    private Welcome.Builder welcome;
     private FakeManager manager;
     private TestHost host;
     private AgentProcess agent;
@@ -78,7 +83,7 @@ class LiveDevicesTest {
 
     @BeforeAll
     void start() throws Exception {
-        Welcome.Builder welcome = Welcome.newBuilder()
+        welcome = Welcome.newBuilder()
                 .setClusterId("cluster-1")
                 .setLeaseSlot(SLOT)
                 .setReportIntervalMillis(200)
@@ -91,7 +96,7 @@ class LiveDevicesTest {
                         .setExpiryMillis(40_000)
                         .setClockRateErrorPpm(10_000));
         for (String bridge : List.of("vmbr0", "jumbo", "missing", "hfp-office")) {
-            welcome.addNetworksBuilder().setName(bridge).setBridge(bridge);
+            welcome.addNetworksBuilder().setName(bridge).setBridge(bridge).setAntiSpoofing(bridge.equals("vmbr0"));
         }
         for (Disk disk : List.of(FIRST, ADDED)) {
             Path store = Files.createDirectories(directory.resolve(disk.getDatastoreId()));
@@ -104,7 +109,8 @@ class LiveDevicesTest {
         manager = new FakeManager(authority, "127.0.0.1", welcome.build());
         host = new TestHost(directory.resolve("host"), manager.port());
         agent = new AgentProcess(directory.resolve("agent"), authority, "host-1", 7443, host.enter()).start();
-        shell("ip link add jumbo up type bridge; ip link add uplink mtu 9000 master jumbo up type veth");
+        shell(
+                "ip link add jumbo up type bridge; ip link add uplink mtu 9000 master jumbo up type veth peer name uplink-end; ip link set uplink-end up");
         manager.awaitReport("linked", SOON, report -> report.getLeasesCount() == 2);
         for (Datastore store : welcome.getDatastoresList()) {
             done(Command.newBuilder()
@@ -136,6 +142,36 @@ class LiveDevicesTest {
     }
 
     @Test
+    @Order(0)
+    void aGuestSendsOnlyAsItselfAndHasNoVlans() throws Exception {
+        assertThat(shell("ebtables-nft-save")).contains(TAP);
+        String filtered = "own-sent untagged-received priority-received";
+        assertThat(frames()).isEqualTo(filtered);
+
+        shell("ebtables-nft -t nat -F; ebtables-nft -t nat -A PREROUTING -i foreign -j DROP");
+        await("a flush is undone").atMost(SOON).until(this::frames, filtered::equals);
+        assertThat(shell("ebtables-nft-save")).contains("-i foreign");
+
+        setAntiSpoofing(false);
+        await("switched off")
+                .atMost(SOON)
+                .until(this::frames, all -> all.contains("foreign-sent") && all.contains("tagged-sent"));
+        assertThat(frames()).contains("bpdu-sent", "vlan-received", "service-received");
+        setAntiSpoofing(true);
+        await("switched on").atMost(SOON).until(this::frames, filtered::equals);
+    }
+
+    private void setAntiSpoofing(boolean on) {
+        welcome.getNetworksBuilder(0).setAntiSpoofing(on);
+        manager.welcome(welcome.build());
+    }
+
+    /** The guest has no driver, so a script sends and receives through QEMU's end of the tap. */
+    private String frames() throws Exception {
+        return host.run("python3", FRAMES, "probe", TAP, MAC).strip();
+    }
+
+    @Test
     @Order(1)
     void anAdapterKeepsItsAddressAndItsLinkInAnotherBridgeWhoseMtuStays() throws Exception {
         assertThat(guestSeesLink()).as("started disconnected").isFalse();
@@ -145,11 +181,15 @@ class LiveDevicesTest {
         done(change("jumbo", true));
         assertThat(guestSeesLink()).isTrue();
         assertThat(adapters()).contains("jumbo", MAC);
-        assertThat(shell("ls /sys/class/net/jumbo/brif")).contains("vnet");
+        assertThat(shell("ls /sys/class/net/jumbo/brif")).contains(TAP);
         assertThat(shell("cat /sys/class/net/jumbo/mtu").strip()).isEqualTo("9000");
 
         assertThat(manager.ask(change("missing", false), SOON).getOutcome()).isEqualTo(Outcome.REFUSED);
         assertThat(guestSeesLink()).as("a refusal changes nothing").isTrue();
+
+        assertThat(host.run("python3", FRAMES, "replug", "uplink", MAC).strip())
+                .as("a cable that returns may lead to another switch")
+                .isEqualTo("announced");
 
         done(change("jumbo", false));
         assertThat(guestSeesLink()).isFalse();
@@ -185,7 +225,7 @@ class LiveDevicesTest {
             second.join();
         }
         assertThat(adapters()).contains("hfp-office", MAC).doesNotContain("jumbo");
-        assertThat(shell("ovs-vsctl --bare --columns=external_ids find Interface 'name>=vnet'"))
+        assertThat(shell("ovs-vsctl --bare --columns=external_ids find Interface 'name>=hft' 'external_ids!={}'"))
                 .as("by these the firewall finds the guest")
                 .contains(MAC, VM);
         assertThat(shell("virsh dumpxml " + VM + " | sed -n '/<interface/,/<.interface/p'"))

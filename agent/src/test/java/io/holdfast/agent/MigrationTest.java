@@ -10,6 +10,7 @@ import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
 import io.holdfast.agent.testing.TestNetwork;
 import io.holdfast.agent.testing.TestNetwork.Cable;
+import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.CancelMigration;
 import io.holdfast.protocol.agent.Command;
@@ -178,7 +179,10 @@ class MigrationTest {
                         .setExpiryMillis(20_000)
                         .setClockRateErrorPpm(10_000))
                 .addDatastores(datastore())
-                .addNetworks(Network.newBuilder().setName("guests").setBridge("vmbr0"))
+                .addNetworks(Network.newBuilder()
+                        .setName("guests")
+                        .setBridge("vmbr0")
+                        .setAntiSpoofing(true))
                 .build();
     }
 
@@ -314,6 +318,10 @@ class MigrationTest {
                 .as("written before any process of it")
                 .isEqualTo(new Decoded.Present<>(new OwnershipRecord(VM, run + 1, "host-2", run)));
         assertThat(two.host().qemu()).isEmpty();
+        String tap = DomainXml.tap(VM, run + 1, "52:54:00:00:00:01");
+        assertThat(two.host().run("ebtables-nft-save"))
+                .as("the filter precedes its tap")
+                .contains(tap);
         awaitWrites();
         guest.longestGapMillis();
 
@@ -327,6 +335,8 @@ class MigrationTest {
         assertThat(moved.getNothingRunning()).isTrue();
         assertThat(moved.getReasonCode()).isEqualTo("fell-back");
         assertThat(one.agent().log()).contains("leaves in 4 stream");
+        assertThat(two.host().run("ls", "/sys/class/net/vmbr0/brif")).contains(tap);
+        assertThat(two.host().run("ebtables-nft-save")).contains(tap);
         assertThat(one.awaitState(run, VmState.VM_ENDED).getEndCause()).isEqualTo(EndCause.END_CAUSE_MIGRATED);
         assertThat(one.host().qemu()).isEmpty();
         assertThat(two.host().qemu()).hasSize(1);

@@ -53,6 +53,9 @@ public sealed interface Request {
     /** Another name of the cluster. That no other cluster has it is the caller's to know: a state is one cluster's. */
     record RenameCluster(String name) implements Request {}
 
+    /** Switches the anti-spoofing of a network of Linux bridges, also for the guests that run. */
+    record SetAntiSpoofing(String network, boolean on) implements Request {}
+
     /**
      * Each vendor's CPU baseline becomes what its hosts share. Running guests keep their CPU.
      *
@@ -455,10 +458,11 @@ public sealed interface Request {
                 List<Volume> volumes,
                 List<Datastore> datastores,
                 List<HostNetwork> networks,
-                List<DistributedSwitch> switches) {
+                List<DistributedSwitch> switches,
+                List<String> unfilteredNetworks) {
             /** A VM that needs nothing new but its volumes. */
             public Forgotten(Vm vm, List<Volume> volumes) {
-                this(vm, volumes, List.of(), List.of(), List.of());
+                this(vm, volumes, List.of(), List.of(), List.of(), List.of());
             }
 
             /** What this database says of a VM that runs on this host. */
@@ -478,6 +482,9 @@ public sealed interface Request {
                                 .toList(),
                         stored.cluster().switches().stream()
                                 .filter(one -> networks.stream().anyMatch(one::carries))
+                                .toList(),
+                        networks.stream()
+                                .filter(stored.cluster().unfilteredNetworks()::contains)
                                 .toList());
             }
         }

@@ -137,6 +137,17 @@ class BridgeTest {
     }
 
     @Test
+    void aTapWithoutItsFilterIsAnAlarmUntilItHasIt() {
+        taps = List.of(new TapStatus(vm, "vnet0", "vmbr0", 0, TapStatus.Trouble.UNFILTERED, "no ebtables"));
+        world.run(3000);
+        assertThat(Told.alarms(world)).containsExactly(Message.ALARM_UNFILTERED);
+
+        taps = List.of();
+        world.run(3000);
+        assertThat(world.state.alarms()).isEmpty();
+    }
+
+    @Test
     void aTapThatIsPutBackIsToldOnceAndOneThatCannotBeIsAnAlarm() {
         taps = List.of(new TapStatus(vm, "vnet0", "vmbr0", 7, TapStatus.Trouble.NONE, ""));
         world.run(3000);

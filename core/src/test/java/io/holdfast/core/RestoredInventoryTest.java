@@ -245,12 +245,14 @@ class RestoredInventoryTest {
     void runningVmBringsItsNetworkBack() {
         StoredState backup = world.database.stored;
         done(new Request.ChangeNetworks(List.of("net", "dmz")));
+        done(new Request.SetAntiSpoofing("dmz", false));
         Host four = world.state.hosts().get(host(4));
         List<HostNetwork> both = List.of(four.networks().getFirst(), new HostNetwork("dmz", "vmbr1", List.of()));
         done(new Request.ChangeHost(four.withNetworks(both)));
         create(World.machine(9).withNics(List.of(new Nic("dmz", "52:54:00:00:00:99"))));
         adopt(restore(backup));
         assertThat(world.state.cluster().networks()).contains("dmz");
+        assertThat(world.state.cluster().unfilteredNetworks()).containsExactly("dmz");
         assertThat(world.state.hosts().get(host(4)).networks()).isEqualTo(both);
     }
 

@@ -120,7 +120,7 @@ final class BridgeFaultTest {
     }
 
     static String tapOf(LabHost host, String vm) {
-        return shell(host, "virsh domiflist " + host.domain(vm) + " | grep -o 'vnet[0-9]*'")
+        return shell(host, "virsh domiflist " + host.domain(vm) + " | grep -oE 'hft[0-9a-f]+'")
                 .strip();
     }
 

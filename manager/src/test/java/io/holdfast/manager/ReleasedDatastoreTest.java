@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.holdfast.core.StoredState;
+import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
@@ -47,6 +48,16 @@ class ReleasedDatastoreTest {
             keys.refresh(true);
 
             assertDecrypts(keys, vm("payroll"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void noNetworkGetsAntiSpoofingByTheUpgrade(Release release) throws Exception {
+        try (SqlLedger ledger = open(release)) {
+            Cluster cluster = ReleasedStateTest.loaded(ledger).cluster();
+
+            assertThat(cluster.networks()).isNotEmpty().noneMatch(cluster::filtersBridges);
         }
     }
 

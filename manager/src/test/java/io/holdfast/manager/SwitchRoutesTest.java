@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.manager.RestClient.Answer;
 import io.holdfast.protocol.agent.ChangeSwitch;
+import io.holdfast.protocol.agent.Network;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +60,40 @@ class SwitchRoutesTest {
                                     manager.post(play, loss).body().path("vms").toString())
                             .contains("desk")
                             .doesNotContain("vm1"));
+        }
+    }
+
+    @Test
+    void newNetworksOfBothKindsHaveAntiSpoofingAndOthersKeepTheirSetting() {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 1);
+            String groups = "{'uplinks': ['eno3'], 'portGroups': [{'name': 'all', 'trunk': '5'}, {'name': 'new'}, %s]}";
+            put(manager, SWITCH, groups.formatted("{'name': 'open', 'vlan': 3, 'antiSpoofing': false}"));
+            awaitApplied(manager);
+            String revision = "{'revision': " + manager.get(SWITCH).body().at("/definition/revision") + ",";
+            Answer again =
+                    put(manager, SWITCH, revision + groups.substring(1).formatted("{'name': 'open', 'vlan': 4}"));
+            assertThat(again.body().findValuesAsText("antiSpoofing")).containsExactly("false", "true", "false");
+            awaitApplied(manager);
+
+            String path = "/clusters/default";
+            Supplier<List<String>> filtered =
+                    () -> Objects.requireNonNull(cluster.host("host1").welcome).getNetworksList().stream()
+                            .filter(Network::getAntiSpoofing)
+                            .map(Network::getName)
+                            .toList();
+            assertThat(manager.get(path).body().path("antiSpoofing")).hasToString("{\"business\":true}");
+            assertThat(filtered.get()).containsExactly("business");
+            String off = "{\"antiSpoofing\": {\"%s\": false}}";
+            assertThat(manager.send("PATCH", path, off.formatted("none")).code())
+                    .isEqualTo("reject-unknown-network");
+            assertThat(manager.send("PATCH", path, off.formatted("new")).code()).isEqualTo("reject-port-group-setting");
+            assertThat(manager.send("PATCH", path, off.formatted("business"))
+                            .body()
+                            .path("antiSpoofing"))
+                    .hasToString("{\"business\":false}");
+            await().atMost(SOON).until(() -> filtered.get().isEmpty());
         }
     }
 

@@ -157,6 +157,7 @@ final class VmTrials {
         trials.type("switch create vms --uplinks eno3,eno4", "vms");
         trials.type("switch set vms --mtu 9000", "vms");
         trials.type("port-group add vms office --vlan 20", "vms");
+        trials.type("cluster set default --anti-spoofing business=true", "default");
         trials.type("port-group set vms office --vlan 21 --anti-spoofing", "vms");
         trials.type("port-group add-rule vms office deny in --protocol tcp --ports 23", "vms");
         trials.type("switch apply vms", "vms");

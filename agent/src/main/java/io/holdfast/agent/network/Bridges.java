@@ -1,5 +1,6 @@
 package io.holdfast.agent.network;
 
+import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.protocol.agent.BridgeStatus;
 import io.holdfast.protocol.agent.BridgeStatus.Fault;
 import io.holdfast.protocol.agent.Network;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Whether a bridge that a person has made leads to its uplinks, by sysfs. It changes nothing. A layout that it can't
@@ -20,7 +22,7 @@ import java.util.function.Predicate;
  */
 public final class Bridges {
     /** Libvirt names its taps so. */
-    private static final String TAP_PREFIX = "vnet";
+    private static final String LIBVIRT_TAP_PREFIX = "vnet";
 
     /** Disabled, listening and learning. Spanning tree blocks a port only while it has another way. */
     private static final Set<String> NOT_FORWARDING = Set.of("0", "1", "2");
@@ -138,7 +140,7 @@ public final class Bridges {
         return own.equals(other)
                 ? ""
                 : names(all).stream()
-                        .filter(each -> !each.startsWith(TAP_PREFIX)
+                        .filter(each -> !isTap(each)
                                 && text(each, "ifindex").equals(other)
                                 && text(each, "iflink").equals(own))
                         .findFirst()
@@ -148,9 +150,22 @@ public final class Bridges {
     /** The ports of a bridge without its guests, the members of a bond, or what a VLAN device stands on. */
     private List<String> lower(String name) {
         return names(all.resolve(name)).stream()
-                .filter(entry -> entry.startsWith("lower_") && !entry.startsWith("lower_" + TAP_PREFIX))
+                .filter(entry -> entry.startsWith("lower_"))
                 .map(entry -> entry.substring("lower_".length()))
+                .filter(below -> !isTap(below))
                 .toList();
+    }
+
+    private static boolean isTap(String name) {
+        return name.startsWith(LIBVIRT_TAP_PREFIX) || name.startsWith(DomainXml.TAP_PREFIX);
+    }
+
+    /** A text that changes when a bond below this device takes another member, or when a link below it returns. */
+    String activePath(String name) {
+        return lower(name).stream()
+                .map(below -> below + " " + text(below, "carrier_up_count") + " " + text(below, "bonding/active_slave")
+                        + " (" + activePath(below) + ")")
+                .collect(Collectors.joining(" "));
     }
 
     private static List<String> names(Path folder) {

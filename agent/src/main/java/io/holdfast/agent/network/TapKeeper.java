@@ -12,6 +12,7 @@ import io.holdfast.protocol.agent.TapStatus.Trouble;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,10 +45,12 @@ public final class TapKeeper implements Runnable {
     private final Hypervisor hypervisor;
     private final LiveTuning.Knobs knobs;
     private final Switches switches;
+    private final TapFilters filters;
     private final Supplier<Set<String>> bridges;
     private final Runnable changed;
     private final Map<String, Guest> guests = new HashMap<>();
     private volatile List<TapStatus> told = List.of();
+    private volatile Map<String, Set<String>> vmsByBridge = Map.of();
 
     /** What is known of one run. */
     private static final class Guest {
@@ -79,12 +82,14 @@ public final class TapKeeper implements Runnable {
             Hypervisor hypervisor,
             LiveTuning.Knobs knobs,
             Switches switches,
+            TapFilters filters,
             Supplier<Set<String>> bridges,
             Runnable changed) {
         this.runs = runs;
         this.hypervisor = hypervisor;
         this.knobs = knobs;
         this.switches = switches;
+        this.filters = filters;
         this.bridges = bridges;
         this.changed = changed;
     }
@@ -92,6 +97,11 @@ public final class TapKeeper implements Runnable {
     /** Never waits. */
     public List<TapStatus> statuses() {
         return told;
+    }
+
+    /** The ids of the VMs with a tap in this Linux bridge. Never waits. */
+    public Set<String> vmsOf(String bridge) {
+        return vmsByBridge.getOrDefault(bridge, Set.of());
     }
 
     @Override
@@ -119,21 +129,32 @@ public final class TapKeeper implements Runnable {
                 guests.put(run.vmId(), known != null && known.run.run() == run.run() ? known : new Guest(run));
             }
         }
+        guests.values().stream().filter(guest -> !isCurrent(guest)).forEach(this::read);
+        filters.follow(guests.values().stream()
+                .filter(this::isCurrent)
+                .flatMap(guest -> guest.taps.stream())
+                .toList());
         List<TapStatus> all = new ArrayList<>();
+        Map<String, Set<String>> vms = new HashMap<>();
         for (Guest guest : guests.values()) {
-            if (guest.deviceChanges != runs.deviceChanges()) {
-                read(guest);
-            }
             for (Tap tap : guest.taps) {
+                if (!tap.ofPortGroup()) {
+                    vms.computeIfAbsent(tap.master(), _ -> new HashSet<>()).add(guest.run.vmId());
+                }
                 History history = guest.histories.computeIfAbsent(tap.name(), _ -> new History());
                 tend(guest, tap, history);
                 tell(guest, tap, history, all);
             }
         }
+        vmsByBridge = vms;
         if (!all.equals(told)) {
             told = List.copyOf(all);
             changed.run();
         }
+    }
+
+    private boolean isCurrent(Guest guest) {
+        return guest.deviceChanges == runs.deviceChanges();
     }
 
     /** While libvirt does not answer, the last reading holds. */
@@ -236,11 +257,16 @@ public final class TapKeeper implements Runnable {
         history.unfinished = false;
     }
 
-    private static void tell(Guest guest, Tap tap, History history, List<TapStatus> all) {
+    private void tell(Guest guest, Tap tap, History history, List<TapStatus> all) {
         long now = LibC.bootNanos();
         Trouble trouble = history.looksAstray >= LOOKS_TO_TELL ? history.trouble : Trouble.NONE;
         if (trouble == Trouble.NONE && history.inARow >= CONTESTED_AFTER && now - history.lastNanos < SOON_NANOS) {
             trouble = Trouble.CONTESTED;
+        }
+        String error = history.error;
+        if (trouble == Trouble.NONE && filters.failure(tap) instanceof String why && !why.isEmpty()) {
+            trouble = Trouble.UNFILTERED;
+            error = why;
         }
         if (trouble != Trouble.NONE || (history.toldNanos != 0 && now - history.toldNanos < TOLD_NANOS)) {
             all.add(TapStatus.newBuilder()
@@ -249,7 +275,7 @@ public final class TapKeeper implements Runnable {
                     .setBridge(tap.bridge())
                     .setMendedNanos(history.toldNanos)
                     .setTrouble(trouble)
-                    .setError(history.error)
+                    .setError(error)
                     .build());
         }
     }

@@ -30,11 +30,14 @@ import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.Welcome;
+import io.holdfast.protocol.disk.Sha256;
 import io.holdfast.protocol.lease.InitiatorName;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,6 +48,9 @@ public final class DomainXml {
     /** Bridges with this prefix are port groups of a distributed switch, and belong to Open vSwitch. */
     public static final String PORT_GROUP_PREFIX = "hfp-";
 
+    /** Begins the names of the taps that are filtered from their first frame on. */
+    public static final String TAP_PREFIX = "hft";
+
     private static final Pattern UUID_FORM = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
     private static final int TRANSLATION_CACHE_MEBIBYTES = 64;
 
@@ -54,6 +60,7 @@ public final class DomainXml {
      * @param hostId marks the process as this host's
      * @param initiator iSCSI name of the host
      * @param bridges bridge of each network by name
+     * @param filtered the Linux bridges with anti-spoofing
      */
     public record Environment(
             String hostId,
@@ -61,7 +68,19 @@ public final class DomainXml {
             String emulator,
             String initiator,
             Map<String, Datastore> datastores,
-            Map<String, String> bridges) {
+            Map<String, String> bridges,
+            Set<String> filtered) {
+        /** Without anti-spoofing. */
+        public Environment(
+                String hostId,
+                boolean kvm,
+                String emulator,
+                String initiator,
+                Map<String, Datastore> datastores,
+                Map<String, String> bridges) {
+            this(hostId, kvm, emulator, initiator, datastores, bridges, Set.of());
+        }
+
         /** With the datastores and networks of a Welcome. */
         public static Environment of(String hostId, boolean kvm, String emulator, Welcome welcome) {
             return new Environment(
@@ -70,7 +89,11 @@ public final class DomainXml {
                     emulator,
                     InitiatorName.of(hostId),
                     welcome.getDatastoresList().stream().collect(Collectors.toMap(Datastore::getDatastoreId, d -> d)),
-                    welcome.getNetworksList().stream().collect(Collectors.toMap(Network::getName, Network::getBridge)));
+                    welcome.getNetworksList().stream().collect(Collectors.toMap(Network::getName, Network::getBridge)),
+                    welcome.getNetworksList().stream()
+                            .filter(Network::getAntiSpoofing)
+                            .map(Network::getBridge)
+                            .collect(Collectors.toSet()));
         }
     }
 
@@ -81,6 +104,13 @@ public final class DomainXml {
         return UUID_FORM.matcher(vmId).matches()
                 ? vmId
                 : UUID.nameUUIDFromBytes(vmId.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** The name of an adapter's tap in a filtered bridge. An interface's name has at most 15 characters. */
+    public static String tap(String vmId, long run, String mac) {
+        return TAP_PREFIX
+                + Sha256.of(vmId + "/" + run + "/" + mac.toLowerCase(Locale.ROOT))
+                        .substring(0, 12);
     }
 
     /** Throws IllegalArgumentException naming what the start asks for that this host doesn't have. */
@@ -149,7 +179,9 @@ public final class DomainXml {
         return element("devices")
                 .add(element("emulator").text(environment.emulator()))
                 .add(layout.controllers(io), disks(start, layout, io, environment))
-                .add(Xml.each(start.getNicsList(), nic -> layout.placed(nic, nic(nic, wanted, io, environment))))
+                .add(Xml.each(
+                        start.getNicsList(),
+                        nic -> layout.placed(nic, nic(nic, start.getVmId(), start.getRun(), wanted, io, environment))))
                 .add(layout.passedThrough(), serial)
                 .add(element("graphics")
                         .with("type", "vnc")
@@ -266,7 +298,7 @@ public final class DomainXml {
     }
 
     /** One network interface. */
-    public static Xml nic(Nic nic, GuestDevices devices, IoXml io, Environment environment) {
+    public static Xml nic(Nic nic, String vmId, long run, GuestDevices devices, IoXml io, Environment environment) {
         String bridge = environment.bridges().get(nic.getNetwork());
         if (bridge == null) {
             throw new IllegalArgumentException("the VM needs network " + nic.getNetwork()
@@ -279,6 +311,9 @@ public final class DomainXml {
                         .onlyIf(!nic.getMac().isEmpty()))
                 .add(element("virtualport").with("type", "openvswitch").onlyIf(bridge.startsWith(PORT_GROUP_PREFIX)))
                 .add(element("source").with("bridge", bridge))
+                .add(element("target")
+                        .with("dev", tap(vmId, run, nic.getMac()))
+                        .onlyIf(environment.filtered().contains(bridge)))
                 .add(element("model").with("type", devices.getIntelNic() ? "e1000e" : "virtio"))
                 .add(element("link").with("state", "down").onlyIf(nic.getDisconnected()))
                 .add(io.cardDriver().onlyIf(!devices.getIntelNic()), io.cardLimits());

@@ -80,8 +80,15 @@ public final class ClusterCommands implements Runnable {
     int set(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Option(names = "--name", paramLabel = "NEW") @Nullable String newName,
+            @Option(
+                            names = "--anti-spoofing",
+                            paramLabel = "NETWORK=true|false",
+                            description =
+                                    "Guests of these bridges send only from their own MAC addresses, and have no VLANs")
+                    @Nullable
+                    Map<String, Boolean> antiSpoofing,
             @ArgGroup(exclusive = false) @Nullable Settings settings) {
-        Api.ClusterChange body = new Api.ClusterChange().name(newName);
+        Api.ClusterChange body = new Api.ClusterChange().name(newName).antiSpoofing(antiSpoofing);
         if (settings != null) {
             body.setAll(settings.given());
         }
@@ -471,6 +478,11 @@ public final class ClusterCommands implements Runnable {
                         "managementSites",
                         cluster.managementSites().entrySet().stream()
                                 .map(site -> site.getKey() + "=" + site.getValue())
+                                .collect(Collectors.joining(" ")))
+                .add(
+                        "antiSpoofing",
+                        cluster.antiSpoofing().entrySet().stream()
+                                .map(network -> network.getKey() + "=" + network.getValue())
                                 .collect(Collectors.joining(" ")))
                 .add("admission", session.words().code(cluster.reserve().admission()))
                 .add("balancing", session.words().code(cluster.balancing()))

@@ -1,5 +1,6 @@
 package io.holdfast.cli.network;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
@@ -35,12 +36,19 @@ public final class PortGroupCommands implements Runnable {
         @Nullable
         String trunk;
 
-        @Option(names = "--anti-spoofing", negatable = true, description = "VMs send only from their own MAC addresses")
+        @Option(
+                names = "--anti-spoofing",
+                negatable = true,
+                description = "VMs send only from their own MAC addresses (on, except for a trunk)")
         @Nullable
         Boolean antiSpoofing;
 
         void writeTo(Api.PortGroup group) {
             if (vlan != null || trunk != null) {
+                if (group.trunk().isEmpty() != (trunk == null || trunk.isEmpty())) {
+                    // The manager's default holds for the other kind of port group.
+                    ((ObjectNode) group.json()).remove("antiSpoofing");
+                }
                 group.vlan(vlan == null ? 0 : vlan).trunk(trunk == null ? "" : trunk);
             }
             if (antiSpoofing != null) {

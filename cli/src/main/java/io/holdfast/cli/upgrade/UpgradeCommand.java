@@ -109,6 +109,9 @@ public final class UpgradeCommand implements Callable<Integer> {
 
     private int upgrade(Session session, Api.ManagementStatus management, UpgradePackages packages) throws IOException {
         new TokenLosses(session).lines().forEach(line -> session.forPeople().line("  " + line));
+        new UnfilteredNetworks(session)
+                .lines()
+                .forEach(line -> session.forPeople().line("  " + line));
         DebianUpdate debian = new DebianUpdate(session, root::environment, packages, folder);
         if (!preview) {
             debian.distribute();

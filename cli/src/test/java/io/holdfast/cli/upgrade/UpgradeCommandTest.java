@@ -142,6 +142,17 @@ class UpgradeCommandTest {
                 .doesNotContain("kept-", "expired");
     }
 
+    @Test
+    void previewNamesTheNetworksThatStayWithoutAntiSpoofing() {
+        server.text("GET /clusters", 200, """
+                {"items": [{"name": "east", "networks": ["business", "dmz"]},
+                  {"name": "upgraded", "networks": ["shop"], "antiSpoofing": {"shop": false}}]}""");
+
+        assertThat(upgrade("--preview").out())
+                .contains("Those that cluster east has now stay as they are: business, dmz.")
+                .doesNotContain("shop");
+    }
+
     private List<String> toldOfTheTask() {
         return server.requests().stream()
                 .filter(request -> request.what().equals("PATCH /tasks/t1"))

@@ -49,6 +49,10 @@ public final class NetworkAlarms {
                 String subject = host.value() + "/" + tap.vm().value() + "/" + tap.tap();
                 List<String> arguments = List.of(view.name(tap.vm()), view.name(host), tap.bridge(), tap.why());
                 all.add(new Due(Message.ALARM_TAP, subject, About.of(host, tap.vm()), arguments));
+            } else if (tap.unfiltered()) {
+                List<String> arguments = List.of(view.name(host), tap.bridge(), tap.error());
+                all.add(new Due(
+                        Message.ALARM_UNFILTERED, host.value() + "/" + tap.bridge(), About.of(host), arguments));
             }
         }
         for (PeerReach reach : told.peers()) {
@@ -73,6 +77,11 @@ public final class NetworkAlarms {
                 hosts.get(host) instanceof HostHealth health && health.reporting() ? health.networking() : null;
         if (alarm.message() == Message.ALARM_BRIDGE) {
             return told != null && !told.broken().contains(subject[1]);
+        }
+        if (alarm.message() == Message.ALARM_UNFILTERED) {
+            return told != null
+                    && told.taps().stream()
+                            .noneMatch(tap -> tap.unfiltered() && tap.bridge().equals(subject[1]));
         }
         if (alarm.message() == Message.ALARM_ADDRESS) {
             return told != null && !Addresses.unreached(hosts.values(), view.host(host));

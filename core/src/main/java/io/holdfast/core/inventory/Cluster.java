@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpuBaselines one for each vendor; it is pinned when the first VM with the CPU model auto starts on such a host
  * @param homes of its recovery plans with two sites
  * @param architecture of its VMs; without any, that of its first host
+ * @param unfilteredNetworks those whose Linux bridges have no anti-spoofing; a port group has its own setting
  */
 public record Cluster(
         ClusterId id,
@@ -23,7 +24,8 @@ public record Cluster(
         int nextLeaseSlot,
         List<CpuBaseline> cpuBaselines,
         List<Home> homes,
-        Architecture architecture) {
+        Architecture architecture,
+        List<String> unfilteredNetworks) {
     /** How many hosts a cluster can have at a time: the lease area has this many slots. */
     public static final int LEASE_SLOTS = 250;
 
@@ -35,32 +37,86 @@ public record Cluster(
         switches = List.copyOf(switches);
         cpuBaselines = List.copyOf(cpuBaselines);
         homes = List.copyOf(homes);
+        unfilteredNetworks = unfilteredNetworks.stream()
+                .filter(networks::contains)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** A new cluster with default settings. */
     public static Cluster of(ClusterId id, String name) {
         return new Cluster(
-                id, name, ClusterSettings.DEFAULT, List.of(), List.of(), 0, List.of(), List.of(), Architecture.X86_64);
+                id,
+                name,
+                ClusterSettings.DEFAULT,
+                List.of(),
+                List.of(),
+                0,
+                List.of(),
+                List.of(),
+                Architecture.X86_64,
+                List.of());
     }
 
     /** This cluster under another name. */
     public Cluster withName(String other) {
-        return new Cluster(id, other, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes, architecture);
+        return new Cluster(
+                id,
+                other,
+                settings,
+                networks,
+                switches,
+                nextLeaseSlot,
+                cpuBaselines,
+                homes,
+                architecture,
+                unfilteredNetworks);
     }
 
     /** This cluster with other settings. */
     public Cluster withSettings(ClusterSettings other) {
-        return new Cluster(id, name, other, networks, switches, nextLeaseSlot, cpuBaselines, homes, architecture);
+        return new Cluster(
+                id,
+                name,
+                other,
+                networks,
+                switches,
+                nextLeaseSlot,
+                cpuBaselines,
+                homes,
+                architecture,
+                unfilteredNetworks);
     }
 
     /** This cluster with other networks. */
     public Cluster withNetworks(List<String> other) {
-        return new Cluster(id, name, settings, other, switches, nextLeaseSlot, cpuBaselines, homes, architecture);
+        return new Cluster(
+                id,
+                name,
+                settings,
+                other,
+                switches,
+                nextLeaseSlot,
+                cpuBaselines,
+                homes,
+                architecture,
+                unfilteredNetworks);
     }
 
     /** This cluster with other distributed switches. */
     public Cluster withSwitches(List<DistributedSwitch> other) {
-        return new Cluster(id, name, settings, networks, other, nextLeaseSlot, cpuBaselines, homes, architecture);
+        return new Cluster(
+                id,
+                name,
+                settings,
+                networks,
+                other,
+                nextLeaseSlot,
+                cpuBaselines,
+                homes,
+                architecture,
+                unfilteredNetworks);
     }
 
     /** The distributed switch of this name, or null. */
@@ -76,18 +132,37 @@ public record Cluster(
         return switches.stream().anyMatch(one -> one.carries(network));
     }
 
+    /** Whether this is a network of Linux bridges with anti-spoofing. */
+    public boolean filtersBridges(String network) {
+        return !unfilteredNetworks.contains(network) && !isPortGroup(network);
+    }
+
+    /** This cluster with or without anti-spoofing on the Linux bridges of this network. */
+    public Cluster withAntiSpoofing(String network, boolean on) {
+        List<String> all = new ArrayList<>(unfilteredNetworks);
+        all.remove(network);
+        if (!on) {
+            all.add(network);
+        }
+        return new Cluster(
+                id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes, architecture, all);
+    }
+
     /** This cluster after its next lease slot has been given away. */
     public Cluster withNextLeaseSlot(int other) {
-        return new Cluster(id, name, settings, networks, switches, other, cpuBaselines, homes, architecture);
+        return new Cluster(
+                id, name, settings, networks, switches, other, cpuBaselines, homes, architecture, unfilteredNetworks);
     }
 
     /** This cluster with other CPU baselines. */
     public Cluster withCpuBaselines(List<CpuBaseline> other) {
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, other, homes, architecture);
+        return new Cluster(
+                id, name, settings, networks, switches, nextLeaseSlot, other, homes, architecture, unfilteredNetworks);
     }
 
     public Cluster withArchitecture(Architecture other) {
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes, other);
+        return new Cluster(
+                id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, homes, other, unfilteredNetworks);
     }
 
     /** Null: it has no plan with this id. */
@@ -108,13 +183,33 @@ public record Cluster(
     public Cluster withHome(Home home) {
         List<Home> all = new ArrayList<>(withoutHome(home.plan()).homes);
         all.add(home);
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, all, architecture);
+        return new Cluster(
+                id,
+                name,
+                settings,
+                networks,
+                switches,
+                nextLeaseSlot,
+                cpuBaselines,
+                all,
+                architecture,
+                unfilteredNetworks);
     }
 
     public Cluster withoutHome(String plan) {
         List<Home> left =
                 homes.stream().filter(home -> !home.plan().equals(plan)).toList();
-        return new Cluster(id, name, settings, networks, switches, nextLeaseSlot, cpuBaselines, left, architecture);
+        return new Cluster(
+                id,
+                name,
+                settings,
+                networks,
+                switches,
+                nextLeaseSlot,
+                cpuBaselines,
+                left,
+                architecture,
+                unfilteredNetworks);
     }
 
     /** Null: none is pinned for this vendor. */

@@ -100,7 +100,7 @@ public final class BondTrial {
 
     /** Stores the switch, and the manager begins to roll it out. */
     void define(String bond, List<Map<String, ?>> hostUplinks) {
-        List<?> groups = List.of(Map.of("name", "bench", "vlan", 20));
+        List<?> groups = List.of(Map.of("name", "bench", "vlan", 20, "antiSpoofing", false));
         List<String> cards = List.of("nic1", "nic2");
         lab.client()
                 .put(SWITCH, Map.of("uplinks", cards, "hostUplinks", hostUplinks, "bond", bond, "portGroups", groups));

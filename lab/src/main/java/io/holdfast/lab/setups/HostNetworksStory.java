@@ -115,7 +115,8 @@ public final class HostNetworksStory extends SetupStory {
 
     private static String distributedSwitch(ReferenceCluster cluster) {
         cluster.first()
-                .type("holdfast switch create vms --uplinks bond0; holdfast port-group add vms office --vlan 30");
+                .type(
+                        "holdfast switch create vms --uplinks bond0; holdfast port-group add vms office --vlan 30 --no-anti-spoofing");
         says(cluster.first(), "holdfast port-group add vms spy --vlan 20", "cannot both use VLAN 20");
         says(cluster.first(), "holdfast host-network set storage --vlan 30", "cannot both use VLAN 30");
         cluster.hypervisors().forEach(host -> host.typeOnHypervisor("""

@@ -4,6 +4,7 @@
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 modules="virtio_pci virtio_console virtiofs overlay virtio_net virtio_blk ext4 bridge tun softdog lpc_ich iTCO_wdt
+  nf_tables nft_compat ebt_vlan
   ipmi_si ipmi_devintf sd_mod iscsi_tcp crc32c_generic dm_multipath dm_round_robin dm_service_time scsi_dh_alua${2:+ $2}"
 [ "$(cat "$1/modules" 2>/dev/null)" != "$modules" ] || exit 0
 rm -rf "$1" "$1.new"

@@ -112,7 +112,7 @@ public final class ClusterRoutes {
                     Refusal.REJECT_LEASE,
                     List.of(Integer.toString(lease.expiryMillis()), Long.toString(lease.worstCaseMillis()))));
         }
-        writes.submit(context, begun(context, name), write("CreateCluster", change, 201));
+        writes.submit(context, begun(context, name), write("CreateCluster", change, List.of(), 201));
     }
 
     /**
@@ -139,7 +139,12 @@ public final class ClusterRoutes {
 
     private void change(Context context) {
         ClusterLoop loop = directory.cluster("cluster", context.pathParam("cluster"));
-        ClusterChange change = ClusterChange.read(Fields.of(context.body()));
+        Fields fields = Fields.of(context.body());
+        List<Request> networks = new ArrayList<>();
+        if (fields.object("antiSpoofing") instanceof Fields wanted) {
+            wanted.names().forEach(network -> networks.add(new Request.SetAntiSpoofing(network, wanted.flag(network))));
+        }
+        ClusterChange change = ClusterChange.read(fields);
         boolean taken = change.name() != null
                 && clusters.all().stream()
                         .anyMatch(other ->
@@ -150,7 +155,7 @@ public final class ClusterRoutes {
         if (change.lease() != null) {
             CephFields.checkLease(loop.state(), change.lease(), calls);
         }
-        writes.submit(context, loop, write("ChangeCluster", change, 200));
+        writes.submit(context, loop, write("ChangeCluster", change, networks, 200));
     }
 
     private void releaseBrake(Context context) {
@@ -185,11 +190,11 @@ public final class ClusterRoutes {
         writes.submit(context, loop, write);
     }
 
-    private WriteRequest write(String cause, ClusterChange change, int status) {
+    private WriteRequest write(String cause, ClusterChange change, List<Request> networks, int status) {
         return WriteRequest.of(
                 cause,
                 state -> {
-                    List<Request> requests = new ArrayList<>();
+                    List<Request> requests = new ArrayList<>(networks);
                     ClusterSettings settings = change.apply(state.cluster().settings());
                     if (!settings.equals(state.cluster().settings())) {
                         requests.add(new Request.ChangeSettings(settings));

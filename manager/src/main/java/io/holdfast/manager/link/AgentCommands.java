@@ -473,6 +473,7 @@ public final class AgentCommands {
                 .forEach(network -> result.addNetworks(Network.newBuilder()
                         .setName(network.network())
                         .setBridge(network.bridge())
+                        .setAntiSpoofing(cluster.filtersBridges(network.network()))
                         .addAllUplinks(network.uplinks())));
         return result.build();
     }

@@ -52,6 +52,7 @@ final class NetworkReports {
             case GONE -> TapStatus.Trouble.GONE;
             case STUCK -> TapStatus.Trouble.STUCK;
             case CONTESTED -> TapStatus.Trouble.CONTESTED;
+            case UNFILTERED -> TapStatus.Trouble.UNFILTERED;
             case NONE, UNRECOGNIZED -> TapStatus.Trouble.NONE;
         };
         return new TapStatus(

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the schema {@code SwitchDefinition} of openapi.yaml. The core checks whether the parts fit together. */
 final class SwitchFields {
@@ -44,7 +45,7 @@ final class SwitchFields {
                         : DistributedSwitch.BondMode.ACTIVE_BACKUP,
                 fields.integer("mtu", 1500),
                 fields.objects("portGroups").stream()
-                        .map(group -> portGroup(group, state))
+                        .map(group -> portGroup(group, state, state.cluster().switchNamed(name)))
                         .toList(),
                 fields.number("revision", 0),
                 false);
@@ -52,7 +53,7 @@ final class SwitchFields {
         return read;
     }
 
-    private static PortGroup portGroup(Fields fields, State state) {
+    private static PortGroup portGroup(Fields fields, State state, @Nullable DistributedSwitch before) {
         BitSet trunk = new BitSet();
         String vlans = fields.text("trunk", "");
         for (String part : vlans.isEmpty() ? new String[0] : vlans.split(",", -1)) {
@@ -66,11 +67,16 @@ final class SwitchFields {
                     cidr(one.path("address"), one.text("address"))));
             one.end();
         }
+        String name = fields.text("name");
+        // A definition that leaves the setting out must not cut off the guests of a port group that has it off.
+        boolean wasOpen = before != null
+                && before.portGroups().stream()
+                        .anyMatch(old -> old.name().equals(name) && old.trunk().isEmpty() && !old.antiSpoofing());
         PortGroup group = new PortGroup(
-                fields.text("name"),
+                name,
                 fields.integer("vlan", 0),
                 trunk.stream().boxed().toList(),
-                fields.flag("antiSpoofing", false),
+                fields.flag("antiSpoofing", trunk.isEmpty() && !wasOpen),
                 addresses,
                 fields.objects("firewall").stream()
                         .map(rule -> rule(rule, state))

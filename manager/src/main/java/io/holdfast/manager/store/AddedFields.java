@@ -62,6 +62,10 @@ final class AddedFields {
             Field.of(Forgotten.class, "datastores", "[]"),
             Field.of(Forgotten.class, "networks", "[]"),
             Field.of(Forgotten.class, "switches", "[]"),
+            new Field(
+                    Forgotten.class,
+                    "unfilteredNetworks",
+                    copy -> copy.arrayNode().addAll(copy.path("networks").findValues("network"))),
             Field.of(Vm.class, "slots", "[]"),
             Field.of(Vm.class, "contact", "\"\""),
             Field.of(Vm.class, "displayName", "\"\""),
@@ -118,6 +122,10 @@ final class AddedFields {
             Field.of(RecoveryPlan.class, "lineages", "{}"),
             Field.of(Cluster.class, "cpuBaselines", "[]"),
             Field.of(Cluster.class, "homes", "[]"),
+            new Field(
+                    Cluster.class,
+                    "unfilteredNetworks",
+                    cluster -> cluster.path("networks").deepCopy()),
             Field.of(ofFeature("sites.peers.Pairing"), "peerTlsKey", "\"\""),
             Field.of(ofFeature("sites.SitePlan"), "stayOff", "[]"),
             Field.of(ofFeature("sites.SitePlan"), "excludedDisks", "[]"),

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,10 @@ public final class InventoryView {
             racks.add(host.rack());
         }
         racks.remove("");
+        Map<String, Boolean> antiSpoofing = new TreeMap<>();
+        networks.stream()
+                .filter(network -> !cluster.isPortGroup(network))
+                .forEach(network -> antiSpoofing.put(network, cluster.filtersBridges(network)));
         return (ObjectNode) new Api.Cluster()
                 .id(cluster.id().value())
                 .name(cluster.name())
@@ -105,6 +110,7 @@ public final class InventoryView {
                         .minimumHosts(settings.brake().minimumHosts())
                         .windowMillis(settings.brake().windowMillis()))
                 .networks(List.copyOf(networks))
+                .antiSpoofing(antiSpoofing)
                 .racks(List.copyOf(racks))
                 .sites(List.copyOf(HostSites.of(state.hosts().values()).keySet()))
                 .managementSites(settings.managementSites())

@@ -54,8 +54,10 @@ record NetworkResource(Switches switches) implements Resource {
                             .matching("(" + VLANS + "(, ?" + VLANS + ")*+)?", "a list such as 10,20-29")
                             .orElse("")
                             .at("/trunk"),
-                    flag("anti_spoofing", "A VM may send only from its own MAC address.")
-                            .orElse(false)
+                    flag(
+                                    "anti_spoofing",
+                                    "A VM may send only from its own MAC address. A new port group has it, unless it is a trunk.")
+                            .kept()
                             .at("/antiSpoofing"),
                     Switches.rollout())
             .with(FIREWALL, ADDRESS);

@@ -144,7 +144,7 @@ public final class Devices {
             Xml device = plug.hasDisk()
                     ? DomainXml.disk(plug.getDisk(), freeSlot(live, plug), io, run.member(), environment)
                             .add(SharedDiskXml.plugged(plug.getDisk(), source(plug.getDisk(), environment)))
-                    : DomainXml.nic(plug.getNic(), plug.getDevices(), io, environment);
+                    : DomainXml.nic(plug.getNic(), run.vmId(), run.run(), plug.getDevices(), io, environment);
             boolean onPci = !plug.hasDisk() || plug.getDevices().getDiskBus() == DiskBus.VIRTIO_BLK;
             Xml address =
                     onPci ? new LiveLayout(live).freeAddress(plug.getSlot().getPci()) : Xml.NOTHING;

@@ -266,7 +266,7 @@ public final class MigrationSource {
                     migrate.getTargetRun(),
                     tunnel.destination(),
                     networks.get(),
-                    parts.environment().get().datastores().values());
+                    parts.environment().get());
             boolean running = old.live() || underKvm(definition) || nineOrLater(localRun);
             if (mine.cancelled) {
                 throw new IOException("it was cancelled");

@@ -4,13 +4,12 @@ import io.holdfast.agent.system.QemuProcess;
 import io.holdfast.agent.system.QemuProcess.Placement;
 import io.holdfast.agent.vm.ConsoleLogs;
 import io.holdfast.agent.vm.DomainNames;
+import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.agent.vm.tuning.Shape;
 import io.holdfast.agent.xml.Dom;
-import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.ParserConfigurationException;
@@ -58,7 +57,7 @@ public final class MigrationXml {
             long run,
             Destination destination,
             Map<String, String> networks,
-            Collection<Datastore> datastores) {
+            DomainXml.Environment environment) {
         try {
             Document document = Dom.parse(live);
             Placement placement = new Placement(
@@ -81,6 +80,12 @@ public final class MigrationXml {
             for (Element line : Dom.elements(document.getDocumentElement(), "cmdline")) {
                 line.setTextContent(line.getTextContent().replaceAll("\\bholdfast\\.run=\\d+", "holdfast.run=" + run));
             }
+            for (Element adapter : Dom.elements(document.getDocumentElement(), "interface")) {
+                if (Dom.elements(adapter, "source").stream()
+                        .anyMatch(source -> environment.filtered().contains(source.getAttribute("bridge")))) {
+                    nameTap(adapter, localRun.vmId(), run);
+                }
+            }
             for (Element source : Dom.elements(document.getDocumentElement(), "source")) {
                 if (source.hasAttribute("bridge")) {
                     source.setAttribute("bridge", bridge(source.getAttribute("bridge"), destination, networks));
@@ -94,11 +99,21 @@ public final class MigrationXml {
             Dom.elements(document.getDocumentElement(), "cputune")
                     .forEach(e -> e.getParentNode().removeChild(e));
             Shape.movedTo(document, destination.hugePages());
-            StorageLogin.renew(document.getDocumentElement(), datastores);
+            StorageLogin.renew(
+                    document.getDocumentElement(), environment.datastores().values());
             return Dom.text(document);
         } catch (ParserConfigurationException | SAXException | IOException | TransformerException e) {
             throw new IllegalArgumentException("libvirt's definition of the VM can't be read: " + e.getMessage(), e);
         }
+    }
+
+    /** The destination has prepared its filter for this name. */
+    private static void nameTap(Element adapter, String vmId, long run) {
+        Dom.elements(adapter, "target").forEach(adapter::removeChild);
+        Element target = adapter.getOwnerDocument().createElement("target");
+        String mac = Dom.elements(adapter, "mac").getFirst().getAttribute("address");
+        target.setAttribute("dev", DomainXml.tap(vmId, run, mac));
+        adapter.appendChild(target);
     }
 
     private static String bridge(String here, Destination destination, Map<String, String> networks) {

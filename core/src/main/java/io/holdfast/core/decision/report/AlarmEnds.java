@@ -52,7 +52,8 @@ public final class AlarmEnds {
             case ALARM_HOST_DOWN, ALARM_PARTITIONED, ALARM_AGENT_DOWN, ALARM_BMC, ALARM_STAYS_OFF ->
                 reports(turn, alarm, (report, part) -> true);
             case ALARM_UPLINK -> uplinkIsBackOrRemoved(turn, alarm);
-            case ALARM_BRIDGE, ALARM_TAP, ALARM_ADDRESS -> new NetworkAlarms(turn, turn.health).over(alarm);
+            case ALARM_BRIDGE, ALARM_TAP, ALARM_UNFILTERED, ALARM_ADDRESS ->
+                new NetworkAlarms(turn, turn.health).over(alarm);
             case ALARM_NETWORK_DOWN ->
                 allKnown(turn) && !NetworkReach.mostHaveLost(turn.cluster(), turn.health.values(), alarm.subject());
             case ALARM_STORAGE, ALARM_STORAGE_MISSING -> leaseIs(turn, alarm, LeaseStatus::renews);

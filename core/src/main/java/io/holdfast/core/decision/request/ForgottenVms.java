@@ -142,6 +142,9 @@ final class ForgottenVms {
                 copy.portGroups().forEach(group -> networks.add(group.name()));
             }
             turn.put(turn.cluster().withNetworks(List.copyOf(networks)).withSwitches(List.copyOf(switches.values())));
+            missing.stream()
+                    .filter(forgotten.unfilteredNetworks()::contains)
+                    .forEach(network -> turn.put(turn.cluster().withAntiSpoofing(network, false)));
         }
         for (HostNetwork network : forgotten.networks()) {
             Host host = turn.host(id);

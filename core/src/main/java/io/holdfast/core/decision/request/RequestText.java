@@ -28,6 +28,8 @@ record RequestText(Phrase what, String subject, About about) {
             case Request.RenameCluster ignored -> new RequestText(Phrase.DID_RENAME_CLUSTER, cluster);
             case Request.RaiseCpuBaseline ignored -> new RequestText(Phrase.DID_RAISE_CPU_BASELINE, cluster);
             case Request.ChangeNetworks ignored -> new RequestText(Phrase.DID_CHANGE_NETWORKS, cluster);
+            case Request.SetAntiSpoofing set ->
+                new RequestText(set.on() ? Phrase.DID_FILTER_NETWORK : Phrase.DID_OPEN_NETWORK, set.network());
             case Request.PutSwitch put ->
                 new RequestText(Phrase.DID_PUT_SWITCH, put.definition().name());
             case Request.RemoveSwitch remove -> new RequestText(Phrase.DID_REMOVE_SWITCH, remove.name());

@@ -86,6 +86,7 @@ public final class Requests {
             case Request.RenameCluster rename -> renameCluster(turn, rename.name());
             case Request.RaiseCpuBaseline raise -> CpuRequests.raise(turn, raise);
             case Request.ChangeNetworks change -> changeNetworks(turn, change.networks());
+            case Request.SetAntiSpoofing set -> SwitchRequests.setAntiSpoofing(turn, set);
             case Request.PutSwitch put -> SwitchRequests.put(turn, put.definition());
             case Request.RemoveSwitch remove -> SwitchRequests.remove(turn, remove.name());
             case Request.ForgetSwitch forget -> SwitchRequests.forget(turn, forget);

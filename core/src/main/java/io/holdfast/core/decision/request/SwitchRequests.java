@@ -140,4 +140,17 @@ final class SwitchRequests {
     private static Rejected changed(String name) {
         return reject(Rejected.Code.CONFLICT, "revision", Refusal.REJECT_SWITCH_CHANGED, name);
     }
+
+    static @Nullable Rejected setAntiSpoofing(StepDraft turn, Request.SetAntiSpoofing set) {
+        if (!turn.cluster().networks().contains(set.network())) {
+            return Rejected.reject(
+                    Rejected.Code.NOT_FOUND, "antiSpoofing", Refusal.REJECT_UNKNOWN_NETWORK, set.network());
+        }
+        if (turn.cluster().isPortGroup(set.network())) {
+            return Rejected.reject(
+                    Rejected.Code.INVALID, "antiSpoofing", Refusal.REJECT_PORT_GROUP_SETTING, set.network());
+        }
+        turn.put(turn.cluster().withAntiSpoofing(set.network(), set.on()));
+        return null;
+    }
 }
