@@ -1470,7 +1470,7 @@ paths:
       x-role: operator
       x-scope: cluster
       summary: Fetch a volume as it is stored, with the snapshots in its file
-      description: Refused while a VM that writes to it runs. If that VM starts meanwhile, the answer ends before its Content-Length. The audit records each download.
+      description: Refused while a VM that writes to it runs. If that VM starts meanwhile, the answer ends before its Content-Length. The audit records each download. A request whose Accept-Encoding is `holdfast-sparse` gets the content without its zeros, and its length in the header Decoded-Length.
       responses:
         '200': {description: The content, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1479,7 +1479,7 @@ paths:
       x-role: operator
       x-scope: cluster
       summary: Send what a volume is to hold, once
-      description: The body is the file itself; Content-Length is needed. When it breaks off without `offset`, nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused. A file that is packed with gzip, xz, bzip2 or zstd is unpacked.
+      description: The body is the file itself; Content-Length is needed. When it breaks off without `offset`, nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused. A file that is packed with gzip, xz, bzip2 or zstd is unpacked. A body whose Content-Encoding is `holdfast-sparse` leaves the zeros out, and gives the file's length in the header Decoded-Length. It consists of pieces of at most 65536 bytes. Each begins with a big-endian 32-bit number n, which is followed by n bytes, or stands for -n zeros if it is negative.
       parameters:
         - {name: checksum, in: query, required: false, schema: {type: string}, description: 'The SHA-1, SHA-256 or SHA-512 that the file must have, in hexadecimal digits'}
         - {name: format, in: query, required: false, schema: {type: string, enum: [raw, split-vmdk]}, description: '`raw`: the guest sees just these bytes. `split-vmdk`: they are sparse extents, one after the other. Default: the first bytes tell'}

@@ -301,7 +301,7 @@ public final class BackupJobs implements Runnable {
                 try (DiskServer server = DiskServer.writing(job, draft, datastore)) {
                     Layer.Target disk = (data, offset) -> {
                         room.make(offset, data.byteSize());
-                        server.disk().writeFully(data, offset);
+                        server.disk().writeAhead(data, offset);
                     };
                     if (firmware) {
                         FirmwareState.restore(catalogue.manifest(entry), disk);

@@ -48,7 +48,9 @@ record DiskServer(Process process, NbdClient disk) implements AutoCloseable {
         Path socket = job.folder().resolve("nbd");
         List<String> command = new ArrayList<>(List.of("qemu-nbd"));
         command.addAll(List.of(arguments));
-        return new DiskServer(listen(job, datastore, socket, command), NbdClient.ofDisk(socket, ""));
+        return new DiskServer(
+                listen(job, datastore, socket, command),
+                NbdClient.ofDisk(socket, "").sharing(datastore.getDatastoreId()));
     }
 
     /** Runs a qemu-nbd, and returns when it listens. */

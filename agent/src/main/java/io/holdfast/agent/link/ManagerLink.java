@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class ManagerLink implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ManagerLink.class);
+    /** So much of a session may wait for the network. With less, sender and network take turns. */
+    private static final int CARRIED_AHEAD_BYTES = 256 << 10;
+
     private static final int RESULTS_KEPT = 1000;
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long LONGEST_PAUSE_MILLIS = 400;
@@ -200,7 +203,10 @@ public final class ManagerLink implements Runnable {
      * @param executor what comes is handed on there, and may wait there: the link's own threads never do
      */
     public void carry(Executor executor, ClientResponseObserver<Carried, Carried> ends) {
-        AgentLinkGrpc.newStub(channel).withExecutor(executor).carry(ends);
+        AgentLinkGrpc.newStub(channel)
+                .withExecutor(executor)
+                .withOnReadyThreshold(CARRIED_AHEAD_BYTES)
+                .carry(ends);
     }
 
     /** Ends the stream in order; the manager sees a completed call rather than a lost one. */

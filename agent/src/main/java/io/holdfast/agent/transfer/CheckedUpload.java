@@ -1,6 +1,7 @@
 package io.holdfast.agent.transfer;
 
 import com.google.protobuf.ByteString;
+import io.holdfast.agent.bulk.NativeDigest;
 import io.holdfast.protocol.agent.ReceiveVolume;
 import io.holdfast.protocol.disk.RunningSum;
 import java.io.IOException;
@@ -16,7 +17,7 @@ final class CheckedUpload extends InputStream {
 
     private final InputStream content;
     private final ReceiveVolume asked;
-    private final RunningSum sha256 = new RunningSum(SHA256_DIGITS, List.of());
+    private final RunningSum sha256 = new RunningSum(SHA256_DIGITS, List.of(), NativeDigest::new);
     /** Null: none is known, or it is a SHA-256. */
     private final @Nullable RunningSum ofAll;
 
@@ -26,10 +27,10 @@ final class CheckedUpload extends InputStream {
         this.content = content;
         this.asked = asked;
         int digits = asked.getChecksum().length();
-        ofAll = digits == 0 || digits == SHA256_DIGITS ? null : new RunningSum(digits, List.of());
+        ofAll = digits == 0 || digits == SHA256_DIGITS ? null : new RunningSum(digits, List.of(), NativeDigest::new);
         ofPieces = asked.getPiecesChecksum().isEmpty()
                 ? null
-                : new RunningSum(asked.getPiecesChecksum().length(), asked.getPieceBytesList());
+                : new RunningSum(asked.getPiecesChecksum().length(), asked.getPieceBytesList(), NativeDigest::new);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.holdfast.protocol.agent.Carried;
+import io.holdfast.protocol.disk.CarriedPieces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -153,7 +154,11 @@ final class Inflow extends InputStream {
             synchronized (Inflow.this) {
                 long _ = pause();
                 call = ended ? null : this;
-                stream().onNext(Carried.newBuilder().setSessionId(sessionId).build());
+                stream()
+                        .onNext(Carried.newBuilder()
+                                .setSessionId(sessionId)
+                                .setTakesZeroBytes(true)
+                                .build());
                 if (waiting == null) {
                     stream().request(1);
                 }
@@ -168,7 +173,7 @@ final class Inflow extends InputStream {
 
         @Override
         public void onNext(Carried message) {
-            came(this, message.getData());
+            came(this, CarriedPieces.content(message));
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.holdfast.agent.transfer;
 
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.protocol.disk.Zeros;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +29,7 @@ final class ThinFile implements Closeable {
     }
 
     void append(ByteBuffer part) throws IOException {
-        if (zeros(part)) {
+        if (Zeros.only(part.array(), part.arrayOffset() + part.position(), part.remaining())) {
             file.position(file.position() + part.remaining());
         } else {
             room.make(0, part.remaining());
@@ -55,15 +56,6 @@ final class ThinFile implements Closeable {
                         "the storage is nearly full, and an upload needs twice its data; make room there");
             }
         };
-    }
-
-    private static boolean zeros(ByteBuffer part) {
-        for (int at = part.position(); at < part.limit(); at++) {
-            if (part.get(at) != 0) {
-                return false;
-            }
-        }
-        return true;
     }
 
     @Override

@@ -3,13 +3,13 @@ package io.holdfast.agent.transfer;
 import io.holdfast.agent.encryption.Xts;
 import io.holdfast.agent.replication.blocks.NbdClient;
 import io.holdfast.agent.storage.VolumeStore;
+import io.holdfast.protocol.disk.Zeros;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.util.Arrays;
 
-/** Writes a new volume, in large pieces. Zeros are left out where it reads as zeros already. */
+/** Writes a new volume, several large pieces at once. Zeros are left out where it reads as zeros already. */
 final class ThinWriter implements AutoCloseable {
     private static final int PIECE = 16 * NbdClient.BLOCK;
     private static final byte[] ZEROS = new byte[NbdClient.BLOCK];
@@ -35,7 +35,7 @@ final class ThinWriter implements AutoCloseable {
         zeroUpTo(offset);
         for (int at = 0; at < length; at += NbdClient.BLOCK) {
             int block = Math.min(NbdClient.BLOCK, length - at);
-            if (!blank || offset + at < end || !Arrays.equals(data, at, at + block, ZEROS, 0, block)) {
+            if (!blank || offset + at < end || !Zeros.only(data, at, block)) {
                 if (heldAt + heldBytes != offset + at || heldBytes + block > PIECE) {
                     writeHeld();
                     heldAt = offset + at;
@@ -59,7 +59,7 @@ final class ThinWriter implements AutoCloseable {
     private void writeHeld() throws IOException {
         if (heldBytes > 0) {
             room.make(heldAt, heldBytes);
-            disk.writeFully(held.asSlice(0, heldBytes), heldAt);
+            disk.writeAhead(held.asSlice(0, heldBytes), heldAt);
             heldBytes = 0;
         }
     }

@@ -3,6 +3,7 @@ package io.holdfast.agent.transfer;
 import static io.holdfast.protocol.disk.Vmdk.SECTOR;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.holdfast.agent.bulk.OrderedPool;
 import io.holdfast.protocol.disk.Vmdk;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -37,6 +38,9 @@ final class VmdkStream {
 
     static final int DIRECTORY = 2;
     static final int FOOTER = 3;
+
+    /** So much is unpacked at a time, which is four of VMware's grains. The buffers take three times as much heap. */
+    private static final int UNPACKED_BYTES = 256 << 10;
 
     private static final int LARGEST_GRAIN_SECTORS = 2048;
     private static final int LARGEST_HEAD_SECTORS = 4096;
@@ -94,12 +98,11 @@ final class VmdkStream {
 
     /** Reads the file to its end. */
     void copyTo(Target disk) throws IOException {
-        byte[] packed = new byte[2 * grainBytes + 2 * SECTOR];
-        byte[] grain = new byte[grainBytes];
+
         long grains = 0;
         long listed = 0;
         boolean whole = false;
-        try (Inflater inflater = new Inflater()) {
+        try (OrderedPool<Grain> unpacking = new OrderedPool<>("unpack", Math.max(1, UNPACKED_BYTES / grainBytes))) {
             while (in.readNBytes(sector.array(), 0, SECTOR) == SECTOR) {
                 long value = sector.getLong(0);
                 int length = sector.getInt(Long.BYTES);
@@ -108,11 +111,9 @@ final class VmdkStream {
                     if (length < 0 || length > 2 * grainBytes || value < 0 || value >= sizeBytes / SECTOR) {
                         throw damaged("a grain lies outside the disk");
                     }
-                    sector.get(0, packed, 0, SECTOR);
-                    in.readFully(packed, SECTOR, (Math.ceilDiv(GRAIN_MARKER_BYTES + length, SECTOR) - 1) * SECTOR);
-                    int wanted = (int) Math.min(grainBytes, sizeBytes - value * SECTOR);
-                    unpack(inflater, packed, length, grain, wanted);
-                    disk.write(value * SECTOR, grain, wanted);
+                    Grain grain = unpacking.isFull() ? unpacking.take().writeTo(disk) : new Grain();
+                    grain.read(value * SECTOR, length);
+                    unpacking.submit(grain::unpack);
                     grains++;
                     whole = false;
                 } else if (kind == TABLE) {
@@ -125,6 +126,9 @@ final class VmdkStream {
                 }
                 // Any other sector is padding, the end, or a marker of vSphere that has no content.
             }
+            while (!unpacking.isEmpty()) {
+                var _ = unpacking.take().writeTo(disk);
+            }
         } catch (EOFException early) {
             throw IncompleteDisk.cutOff();
         }
@@ -136,18 +140,42 @@ final class VmdkStream {
         }
     }
 
-    private static void unpack(Inflater inflater, byte[] packed, int length, byte[] grain, int wanted)
-            throws IOException {
-        inflater.reset();
-        inflater.setInput(packed, GRAIN_MARKER_BYTES, length);
-        try {
-            int unpacked = inflater.inflate(grain);
-            // The second call reaches the grain's own checksum.
-            if (unpacked < wanted || inflater.inflate(new byte[1]) > 0 || !inflater.finished()) {
-                throw damaged("a grain has a wrong length");
+    /** The buffers of one grain. They take the next grain once this one is written. */
+    private final class Grain {
+        private final byte[] packed = new byte[2 * grainBytes + 2 * SECTOR];
+        private final byte[] data = new byte[grainBytes];
+        private long offset;
+        private int packedBytes;
+
+        /** Reads the rest of the grain whose first sector has just been read. */
+        void read(long diskOffset, int length) throws IOException {
+            offset = diskOffset;
+            packedBytes = length;
+            sector.get(0, packed, 0, SECTOR);
+            in.readFully(packed, SECTOR, (Math.ceilDiv(GRAIN_MARKER_BYTES + length, SECTOR) - 1) * SECTOR);
+        }
+
+        private int dataBytes() {
+            return (int) Math.min(grainBytes, sizeBytes - offset);
+        }
+
+        Grain writeTo(Target disk) throws IOException {
+            disk.write(offset, data, dataBytes());
+            return this;
+        }
+
+        Grain unpack() throws IOException {
+            try (Inflater inflater = new Inflater()) {
+                inflater.setInput(packed, GRAIN_MARKER_BYTES, packedBytes);
+                int unpacked = inflater.inflate(data);
+                // The second call reaches the grain's own checksum.
+                if (unpacked < dataBytes() || inflater.inflate(new byte[1]) > 0 || !inflater.finished()) {
+                    throw damaged("a grain has a wrong length");
+                }
+            } catch (DataFormatException unreadable) {
+                throw damaged("a grain can't be unpacked");
             }
-        } catch (DataFormatException unreadable) {
-            throw damaged("a grain can't be unpacked");
+            return this;
         }
     }
 

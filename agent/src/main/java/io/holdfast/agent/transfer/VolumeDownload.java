@@ -1,6 +1,5 @@
 package io.holdfast.agent.transfer;
 
-import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.holdfast.agent.backup.OpenImage;
@@ -13,6 +12,8 @@ import io.holdfast.protocol.agent.Carried;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.SendVmdk;
 import io.holdfast.protocol.agent.SendVolume;
+import io.holdfast.protocol.disk.CarriedPieces;
+import io.holdfast.protocol.disk.Zeros;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends a volume to a manager. It takes no lock that could keep a VM down: the manager gives up when the VM starts. */
 final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
+
     private final Command command;
     private final ManagerLink link;
     private final Executor callbacks;
@@ -73,7 +75,7 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
         @Override
         public void write(byte[] bytes, int at, int length) throws IOException {
             try {
-                pass(ByteBuffer.wrap(bytes, at, length));
+                pass(bytes, at, length);
             } catch (InterruptedException stop) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("the agent is being stopped");
@@ -94,23 +96,34 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
     }
 
     private void announce(long length) throws IOException, InterruptedException {
-        pass(ByteBuffer.allocate(Long.BYTES).putLong(0, length));
+        pass(ByteBuffer.allocate(Long.BYTES).putLong(length).array(), 0, Long.BYTES);
     }
 
     private void pour(long sizeBytes, VolumeStore.Pieces pieces) throws IOException, InterruptedException {
         greet();
         announce(sizeBytes);
+        byte[] bytes = new byte[VolumeStore.PIECE];
         for (long at = 0; at < sizeBytes; ) {
             ByteBuffer piece = pieces.at(at);
             if (!piece.hasRemaining()) {
                 throw new IOException("the volume ends at byte " + at);
             }
-            at += piece.remaining();
-            pass(piece);
+            int length = piece.remaining();
+            piece.get(bytes, 0, length);
+            pass(bytes, 0, length);
+            at += length;
         }
     }
 
-    private void pass(ByteBuffer piece) throws IOException, InterruptedException {
+    /** Sends small messages, because larger ones would outlive the agent's young generation. */
+    private void pass(byte[] bytes, int offset, int length) throws IOException, InterruptedException {
+        boolean sparse = command.getSendVolume().getSparse();
+        for (int done = 0; done < length; done += Zeros.PIECE_BYTES) {
+            pass(CarriedPieces.message(bytes, offset + done, Math.min(Zeros.PIECE_BYTES, length - done), sparse));
+        }
+    }
+
+    private void pass(Carried piece) throws IOException, InterruptedException {
         synchronized (this) {
             while (!over && !call().isReady()) {
                 wait(1000);
@@ -119,7 +132,7 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
                 throw new IOException("the download was given up");
             }
         }
-        call().onNext(Carried.newBuilder().setData(ByteString.copyFrom(piece)).build());
+        call().onNext(piece);
     }
 
     private ClientCallStreamObserver<Carried> call() {
@@ -133,6 +146,7 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
     @Override
     public void beforeStart(ClientCallStreamObserver<Carried> stream) {
         manager = stream;
+
         stream.setOnReadyHandler(this::wake);
     }
 

@@ -2,6 +2,7 @@ package io.holdfast.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.api.Api;
+import io.holdfast.protocol.disk.SparseCoding;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
@@ -52,6 +54,9 @@ public final class ApiClient implements AutoCloseable {
 
     /** The virtual IP follows the leadership within seconds. */
     private static final Duration VIRTUAL_IP_MOVES = Duration.ofSeconds(10);
+
+    /** A smaller file is sent in a moment, with or without its zeros. */
+    private static final long MIN_SPARSE_BYTES = 16L << 20;
 
     private static final int FIRST_ERROR_STATUS = 400;
     private static final int FIRST_REDIRECT_STATUS = 300;
@@ -223,10 +228,16 @@ public final class ApiClient implements AutoCloseable {
         return cookie.substring(cookie.indexOf('=') + 1).split(";", -1)[0];
     }
 
-    /** Sends a file as what is at the path; the body of the answer. */
+    /** Sends a file as what is at the path, a large one without its zeros; the body of the answer. */
     public String upload(String path, InputStream content, long length) {
+        Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/octet-stream"));
         try {
-            return warned(open(path, Map.of("Content-Type", "application/octet-stream"), content, length)
+            if (length < MIN_SPARSE_BYTES) {
+                return warned(open(path, headers, content, length).text());
+            }
+            headers.put("Content-Encoding", SparseCoding.NAME);
+            headers.put(SparseCoding.LENGTH_HEADER, String.valueOf(length));
+            return warned(open(path, headers, SparseCoding.encode(content), RootSocket.UNKNOWN_LENGTH)
                     .text());
         } catch (IOException lost) {
             throw ApiException.unreachable(server, lost);
@@ -235,7 +246,16 @@ public final class ApiClient implements AutoCloseable {
 
     /** Opens the file at the path. Reading throws when less comes than was announced. */
     public Transport.Stream download(String path) {
-        return open(path, Map.of(), null, 0);
+        Transport.Stream answer = open(path, Map.of("Accept-Encoding", SparseCoding.NAME), null, 0);
+        return answer.header()
+                .apply(SparseCoding.LENGTH_HEADER)
+                .map(length -> new Transport.Stream(
+                        answer.status(),
+                        SparseCoding.decode(answer.body(), Long.parseLong(length)),
+                        name -> name.equals("Content-Length")
+                                ? Optional.of(length)
+                                : answer.header().apply(name)))
+                .orElse(answer);
     }
 
     /** @param content what a PUT sends; null: the request is a GET */
@@ -253,10 +273,7 @@ public final class ApiClient implements AutoCloseable {
                 HttpRequest.Builder request =
                         HttpRequest.newBuilder(address(path)).timeout(UPLOAD_TIMEOUT);
                 if (content != null) {
-                    request.PUT(
-                            length == 0
-                                    ? BodyPublishers.noBody()
-                                    : BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> sent), length));
+                    request.PUT(publisher(sent, length));
                 }
                 headers.putAll(headers(method, path, content == null ? RootSignature.hash("") : RootSignature.STREAM));
                 headers.forEach(request::header);
@@ -278,6 +295,15 @@ public final class ApiClient implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw ApiException.unreachable(server, interrupted);
         }
+    }
+
+    private static HttpRequest.BodyPublisher publisher(InputStream content, long length) {
+        if (length == RootSocket.UNKNOWN_LENGTH) {
+            return BodyPublishers.ofInputStream(() -> content);
+        }
+        return length == 0
+                ? BodyPublishers.noBody()
+                : BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> content), length);
     }
 
     /** Removes what is at the path. */

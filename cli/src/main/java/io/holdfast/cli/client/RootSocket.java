@@ -11,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param limit for the whole exchange; of a stream, until its answer begins
  */
 record RootSocket(Path path, Duration limit) {
+    /** Content of this length is sent in chunks. */
+    static final long UNKNOWN_LENGTH = -1;
+
     private static final int NO_CONTENT = 204;
     private static final int HEXADECIMAL = 16;
     private static final int PIECE = 64 * 1024;
@@ -59,7 +63,10 @@ record RootSocket(Path path, Duration limit) {
     Transport.@Nullable Stream open(
             String method, URI address, Map<String, String> headers, InputStream content, long length)
             throws IOException {
-        return exchange(head(method, address, headers, length), content, answer -> answer);
+        return exchange(
+                head(method, address, headers, length),
+                length == UNKNOWN_LENGTH ? new Chunks(content) : content,
+                answer -> answer);
     }
 
     private <T> @Nullable T exchange(byte[] head, InputStream content, Reading<T> reading) throws IOException {
@@ -92,9 +99,10 @@ record RootSocket(Path path, Duration limit) {
     private static void write(SocketChannel channel, byte[] head, InputStream content) throws IOException {
         InputStream request = new SequenceInputStream(new ByteArrayInputStream(head), content);
         OutputStream out = Channels.newOutputStream(channel);
-        for (byte[] piece = request.readNBytes(PIECE); piece.length > 0; piece = request.readNBytes(PIECE)) {
+        byte[] piece = new byte[PIECE];
+        for (int length = request.read(piece); length >= 0; length = request.read(piece)) {
             try {
-                out.write(piece);
+                out.write(piece, 0, length);
             } catch (IOException refused) {
                 return;
             }
@@ -129,7 +137,7 @@ record RootSocket(Path path, Duration limit) {
         text.append(" HTTP/1.1\r\nHost: ").append(ascii.getRawAuthority());
         headers.forEach(
                 (name, value) -> text.append("\r\n").append(name).append(": ").append(value));
-        text.append("\r\nContent-Length: ").append(length);
+        text.append(length == UNKNOWN_LENGTH ? "\r\nTransfer-Encoding: chunked" : "\r\nContent-Length: " + length);
         return text.append("\r\n\r\n").toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -157,6 +165,47 @@ record RootSocket(Path path, Duration limit) {
 
     private static EOFException brokenOff() {
         return new EOFException("the answer broke off");
+    }
+
+    /** The body of a request, in chunks. */
+    private static final class Chunks extends InputStream {
+        private static final byte[] LINE_END = {'\r', '\n'};
+
+        private final InputStream content;
+        private final byte[] piece = new byte[PIECE];
+        private ByteBuffer chunk = ByteBuffer.allocate(0);
+        private boolean last;
+
+        Chunks(InputStream content) {
+            this.content = content;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = readNBytes(1);
+            return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            if (!chunk.hasRemaining()) {
+                if (last) {
+                    return -1;
+                }
+                int got = Math.max(0, content.read(piece));
+                last = got == 0;
+                byte[] size = Integer.toHexString(got).getBytes(StandardCharsets.US_ASCII);
+                chunk = ByteBuffer.allocate(size.length + got + 2 * LINE_END.length)
+                        .put(size)
+                        .put(LINE_END)
+                        .put(piece, 0, got)
+                        .put(LINE_END)
+                        .flip();
+            }
+            int count = Math.min(length, chunk.remaining());
+            chunk.get(into, offset, count);
+            return count;
+        }
     }
 
     /** The body of an answer. Reading throws when less comes than was announced. */

@@ -16,10 +16,11 @@ import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Table;
-import java.io.FileOutputStream;
+import io.holdfast.protocol.disk.Zeros;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -156,9 +157,8 @@ public record VolumeWork(Holdfast root) {
                     .map(length -> " / " + Bytes.text(Long.parseLong(length)))
                     .orElse("");
             try (InputStream content = new Counted(answer.body(), got -> step.detail(Bytes.text(got) + ofAll));
-                    FileOutputStream out = new FileOutputStream(part.toFile())) {
-                content.transferTo(out);
-                out.getFD().sync();
+                    RandomAccessFile out = new RandomAccessFile(part.toFile(), "rw")) {
+                saveWithHoles(content, out);
             } catch (IOException brokenOff) {
                 throw new IOException(
                         session.words().of("volume.brokeOff", name, String.valueOf(brokenOff.getMessage())), brokenOff);
@@ -168,6 +168,21 @@ public record VolumeWork(Holdfast root) {
         } finally {
             Files.deleteIfExists(part);
         }
+    }
+
+    private static void saveWithHoles(InputStream content, RandomAccessFile file) throws IOException {
+        byte[] piece = new byte[Zeros.PIECE_BYTES];
+        for (int length = content.readNBytes(piece, 0, piece.length);
+                length > 0;
+                length = content.readNBytes(piece, 0, piece.length)) {
+            if (Zeros.only(piece, 0, length)) {
+                file.seek(file.getFilePointer() + length);
+            } else {
+                file.write(piece, 0, length);
+            }
+        }
+        file.setLength(file.getFilePointer());
+        file.getFD().sync();
     }
 
     int rename(String name, String displayName) {

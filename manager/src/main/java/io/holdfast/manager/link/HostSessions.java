@@ -10,6 +10,8 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.disk.CarriedPieces;
+import io.holdfast.protocol.disk.Zeros;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostSessions {
     private static final String PREFIX = "session-";
-    private static final int PIECE = 256 * 1024;
+    /** So much may wait for the network. With less, sender and network take turns. */
+    private static final int QUEUED_BYTES = 512 << 10;
 
     private final AgentLink link;
     private final Duration timeLimit;
@@ -137,6 +140,7 @@ public final class HostSessions {
     public StreamObserver<Carried> dialled(String hostId, ServerCallStreamObserver<Carried> agent) {
         Call call = new Call(hostId, agent);
         agent.disableAutoRequest();
+        agent.setOnReadyThreshold(QUEUED_BYTES);
         agent.setOnReadyHandler(call::ready);
         agent.setOnCancelHandler(call::over);
         agent.request(1);
@@ -210,15 +214,16 @@ public final class HostSessions {
          * @throws Refusal the host has given up
          */
         public long send(InputStream content, LongConsumer sent) throws IOException, Refusal, InterruptedException {
-            byte[] piece = new byte[PIECE];
+            Call call = dialled.join();
+            byte[] piece = new byte[Zeros.PIECE_BYTES];
             long all = 0;
-            for (int length = content.readNBytes(piece, 0, PIECE);
+            for (int length = content.readNBytes(piece, 0, piece.length);
                     length > 0;
-                    length = content.readNBytes(piece, 0, PIECE)) {
+                    length = content.readNBytes(piece, 0, piece.length)) {
                 if (refusal() instanceof Refusal refused) {
                     throw refused;
                 }
-                send(ByteString.copyFrom(piece, 0, length));
+                call.send(CarriedPieces.message(piece, 0, length, call.takesZeroBytes));
                 all += length;
                 sent.accept(all);
             }
@@ -262,6 +267,7 @@ public final class HostSessions {
         private final String hostId;
         private final ServerCallStreamObserver<Carried> agent;
         private volatile @Nullable Session session;
+        private volatile boolean takesZeroBytes;
         private boolean ended;
 
         Call(String hostId, ServerCallStreamObserver<Carried> agent) {
@@ -309,6 +315,7 @@ public final class HostSessions {
         public void onNext(Carried message) {
             Session its = session;
             if (its == null) {
+                takesZeroBytes = message.getTakesZeroBytes();
                 greet(message.getSessionId());
                 return;
             }
@@ -317,7 +324,7 @@ public final class HostSessions {
                 to = its.receiver;
             }
             if (to != null) {
-                to.received(message.getData(), () -> agent.request(1));
+                to.received(CarriedPieces.content(message), () -> agent.request(1));
             }
         }
 

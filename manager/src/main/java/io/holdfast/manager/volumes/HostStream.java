@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 /** Passes a file on that a host sends: its length, and then its content. */
 public final class HostStream implements HostSessions.Receiver {
     private static final long SILENCE_SECONDS = 120;
-    private static final int PIECES_BETWEEN_CHECKS = 256;
+    private static final int PIECES_BETWEEN_CHECKS = 1024;
 
     /** Empty data is the end. */
     private record Piece(ByteString data, Runnable taken) {}

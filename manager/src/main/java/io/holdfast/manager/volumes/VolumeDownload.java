@@ -42,7 +42,8 @@ public final class VolumeDownload {
         Command.Builder command = Command.newBuilder()
                 .setSendVolume(SendVolume.newBuilder()
                         .setDatastore(AgentCommands.datastore(datastore))
-                        .setFile(volume.file()));
+                        .setFile(volume.file())
+                        .setSparse(true));
         Runnable unchanged = () -> {
             if (!lastRuns().equals(before)) {
                 throw inUse();

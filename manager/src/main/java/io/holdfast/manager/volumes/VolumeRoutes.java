@@ -299,7 +299,7 @@ public final class VolumeRoutes {
                 tasks,
                 Doorkeeper.name(context),
                 found,
-                Math.max(0, UploadForm.offset(context)) + context.req().getContentLengthLong());
+                Math.max(0, UploadForm.offset(context)) + CodedContent.length(context));
         task.during(() -> {
             Request.FinishVolume received = works.receive(context, found.loop(), found.thing(), task::sent);
             writes.submit(

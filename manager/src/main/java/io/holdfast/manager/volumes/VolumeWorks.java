@@ -248,7 +248,7 @@ public final class VolumeWorks {
     /** Sends the request's content into a volume. What remains is to store that it is whole. */
     Request.FinishVolume receive(Context context, ClusterLoop loop, Volume volume, LongConsumer sent) {
         long offset = UploadForm.offset(context);
-        long length = context.req().getContentLengthLong();
+        long length = CodedContent.length(context);
         if (length < (offset > 0 ? 0 : 1) || !FrontDoor.isContent(context)) {
             throw ProblemException.of(ProblemText.VOLUME_LENGTH);
         }
@@ -275,7 +275,7 @@ public final class VolumeWorks {
         }
         awaitKey(volume);
         try {
-            return reception.send(loop.state(), volume, size, form, start, context.bodyInputStream(), sent);
+            return reception.send(loop.state(), volume, size, form, start, CodedContent.read(context), sent);
         } catch (IOException brokenOff) {
             throw ProblemException.of(ProblemText.BODY_UNREADABLE);
         }
@@ -301,9 +301,7 @@ public final class VolumeWorks {
                 () -> new VolumeDownload(loop::state, volume).send(reception.sessions(), length -> {
                     context.contentType("application/octet-stream")
                             .header("Content-Disposition", "attachment; filename=\"" + volume.file() + "\"");
-                    context.res().setContentLengthLong(length);
-                    context.res().flushBuffer();
-                    return context.res().getOutputStream();
+                    return CodedContent.write(context, length);
                 }));
     }
 }

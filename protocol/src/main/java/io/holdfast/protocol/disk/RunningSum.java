@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A checksum of bytes that pass. The length of the wanted one says whether it is a SHA-1, a SHA-256 or a SHA-512. */
@@ -23,8 +24,16 @@ public final class RunningSum {
      * @param pieces with their lengths, the checksum is that of the pieces' own checksums; none: of the bytes
      */
     public RunningSum(int digits, List<Long> pieces) {
-        ofAll = digest(digits);
-        ofPiece = digest(digits);
+        this(digits, pieces, RunningSum::digest);
+    }
+
+    /** @param digests makes a digest for the name of an algorithm */
+    public RunningSum(int digits, List<Long> pieces, Function<String, MessageDigest> digests) {
+        if (!(algorithm(digits) instanceof String algorithm)) {
+            throw new IllegalArgumentException("no checksum has " + digits + " digits");
+        }
+        ofAll = digests.apply(algorithm);
+        ofPiece = digests.apply(algorithm);
         this.pieces = pieces.iterator();
         nextPiece();
     }
@@ -34,11 +43,11 @@ public final class RunningSum {
         return ALGORITHMS.get(digits);
     }
 
-    private static MessageDigest digest(int digits) {
+    private static MessageDigest digest(String algorithm) {
         try {
-            return MessageDigest.getInstance(String.valueOf(algorithm(digits)));
+            return MessageDigest.getInstance(algorithm);
         } catch (NoSuchAlgorithmException unknown) {
-            throw new IllegalArgumentException("no checksum has " + digits + " digits", unknown);
+            throw new IllegalStateException("every Java has " + algorithm, unknown);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.agent.replication.blocks;
 
+import io.holdfast.agent.bulk.TransferWindow;
 import io.holdfast.agent.system.LibC;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to an NBD server of QEMU, with many requests in flight: one at a time, Ceph takes only a few hundred
@@ -56,13 +58,18 @@ public final class NbdClient implements BlockDevice, AutoCloseable {
     private final SocketChannel channel;
     private final boolean bitmap;
     private final Map<Long, ByteBuffer> reads = new HashMap<>();
+    /** The bytes that each request in flight reads or writes, by its number. */
+    private final Map<Long, Integer> inFlight = new HashMap<>();
+
+    private volatile @Nullable TransferWindow window;
+    private long inFlightBytes;
     private ByteBuffer status = ByteBuffer.allocate(0);
     private boolean plainZeros;
     private boolean contextServed;
     private long sizeBytes;
     private long requests;
     private long writtenUpTo;
-    private int inFlight;
+
     private int error;
 
     private NbdClient(Path socket, String export, String context) throws IOException {
@@ -90,6 +97,12 @@ public final class NbdClient implements BlockDevice, AutoCloseable {
     /** Its extents are the dirty ones. */
     public static NbdClient ofBitmap(Path socket, String export, String bitmap) throws IOException {
         return new NbdClient(socket, export, "qemu:dirty-bitmap:" + bitmap);
+    }
+
+    /** From now on, the bytes in flight count against the budget of this datastore. */
+    public NbdClient sharing(String datastoreId) {
+        window = new TransferWindow(datastoreId);
+        return this;
     }
 
     /** From now on, zeros are written as data. */
@@ -151,6 +164,14 @@ public final class NbdClient implements BlockDevice, AutoCloseable {
     public void writeFully(MemorySegment from, long offset) throws IOException {
         write(from.asByteBuffer(), offset);
         finish();
+    }
+
+    /** Returns when the memory may be used again. Throws if an earlier write has failed. {@link #flush} must follow. */
+    public void writeAhead(MemorySegment from, long offset) throws IOException {
+        write(from.asByteBuffer(), offset);
+        if (error != 0) {
+            finish();
+        }
     }
 
     /** The blocks of a range that hold data, or that are dirty. Bit 0 is the block at the offset. */
@@ -229,28 +250,49 @@ public final class NbdClient implements BlockDevice, AutoCloseable {
     }
 
     private void request(int command, long offset, int length) throws IOException {
+        int bytes = command == READ || command == WRITE ? length : 0;
         awaitAtMost(IN_FLIGHT - 1);
-        inFlight++;
+        while (!inFlight.isEmpty() && window instanceof TransferWindow limit && inFlightBytes + bytes > limit.bytes()) {
+            awaitOne();
+        }
+        inFlight.put(++requests, bytes);
+        inFlightBytes += bytes;
         send(ByteBuffer.allocate(28)
                 .putInt(REQUEST_MAGIC)
                 .putInt(command)
-                .putLong(++requests)
+                .putLong(requests)
                 .putLong(offset)
                 .putInt(length)
                 .flip());
     }
 
     private void awaitAtMost(int most) throws IOException {
-        while (inFlight > most) {
-            ByteBuffer head = receive(16);
-            if (head.getInt(0) == SIMPLE_MAGIC) {
+        while (inFlight.size() > most) {
+            awaitOne();
+        }
+    }
+
+    /** Reads replies until a request has ended. */
+    private void awaitOne() throws IOException {
+        long begun = System.nanoTime();
+        ByteBuffer head;
+        boolean simple;
+        do {
+            head = receive(16);
+            simple = head.getInt(0) == SIMPLE_MAGIC;
+            if (simple) {
                 error = error == 0 ? head.getInt(4) : error;
-                inFlight--;
             } else {
                 chunk(head.getShort(6), head.getLong(8), receive(4).getInt());
-                inFlight -= head.getShort(4) & LAST_CHUNK;
             }
+        } while (!simple && (head.getShort(4) & LAST_CHUNK) == 0);
+        if (window instanceof TransferWindow limit) {
+            limit.requestEnded((System.nanoTime() - begun) * inFlight.size());
         }
+        if (!(inFlight.remove(head.getLong(8)) instanceof Integer bytes)) {
+            throw new IOException("QEMU answers a request that was not made");
+        }
+        inFlightBytes -= bytes;
     }
 
     private void chunk(int kind, long request, int length) throws IOException {
@@ -295,6 +337,9 @@ public final class NbdClient implements BlockDevice, AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (window instanceof TransferWindow limit) {
+            limit.close();
+        }
         channel.close();
     }
 }

@@ -1,0 +1,5 @@
+/** What uploads, downloads, backups and restores share: work in parallel, its bounds, and native checksums. */
+@NullMarked
+package io.holdfast.agent.bulk;
+
+import org.jspecify.annotations.NullMarked;
