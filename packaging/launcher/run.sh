@@ -81,6 +81,7 @@ lab_packages() {
   case ${2:-} in
     service) echo service ;;
     import) echo vsphere ;;
+    data) printf 'storage\nceph\n' ;;
     guest-fence) echo peers ;;
     planes) echo planes ;;
     kvm | passthrough) echo kvm ;;
@@ -117,6 +118,7 @@ command_lab() {
   build lab agent manager supervisor cli
   train agent
   train manager
+  [ "${2:-}" != data ] || train cli
   run_java lab io.holdfast.lab.LabLauncher -- "$@"
 }
 

@@ -2,6 +2,7 @@ package io.holdfast.lab;
 
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.lab.backups.BackupBench;
+import io.holdfast.lab.data.DataBench;
 import io.holdfast.lab.failover.FailoverBench;
 import io.holdfast.lab.failover.MigrationBench;
 import io.holdfast.lab.failover.PeersBench;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Option;
             BenchCommand.Migration.class,
             PlanesBench.class,
             BackupBench.class,
+            DataBench.class,
             ImportBench.class,
             StorageBench.class,
             SizesBench.class,

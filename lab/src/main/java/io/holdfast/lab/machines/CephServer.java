@@ -29,7 +29,16 @@ public final class CephServer {
 
     /** Returns when the pool serves. */
     public void start() {
-        administer(Programs.quoted(List.of(script.toString(), MONITOR)));
+        start("");
+    }
+
+    /** The same with OSDs that claim 1 TiB, and take only the memory that their data need. */
+    public void startLarge() {
+        start("CEPH_ARGS=--memstore-device-bytes=" + (1L << 40) + " ");
+    }
+
+    private void start(String environment) {
+        administer(environment + Programs.quoted(List.of(script.toString(), MONITOR)));
         // Counting needs none of the Python modules, and loading them is most of the cost.
         administer("ceph-mgr -i a --mgr-module-path /run/ceph-test/no-modules --keyring /run/ceph-test/keyring"
                 + " >/dev/null 2>&1");

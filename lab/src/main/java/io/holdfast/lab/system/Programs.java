@@ -143,6 +143,15 @@ public final class Programs {
                 .collect(Collectors.joining(" "));
     }
 
+    /** The jar and the libraries of a module, with which the launcher has made its start-up cache. */
+    public String jarPath(String module) {
+        Path target = home.resolve(module).resolve("target");
+        return jar(module, target)
+                        .orElseThrow(
+                                () -> new LabException("the module " + module + " is not built; run ./holdfast build"))
+                + ":" + target.resolve("lib") + "/*";
+    }
+
     /** The classes and libraries of a module. */
     public String classPath(String module) {
         Path target = home.resolve(module).resolve("target");
