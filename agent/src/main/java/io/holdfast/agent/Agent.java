@@ -264,6 +264,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         backups = new BackupJobs(
                 parts,
                 snapshots,
+                tracking,
                 configuration.libvirtUri(),
                 configuration.runDirectory(),
                 configuration.stateDirectory());

@@ -83,7 +83,11 @@ abstract class BackupRig {
     AgentProcess agent;
     long run;
     List<Disk> disks = DISKS;
-    private boolean running;
+    /** Told to the backups of a VM that is off. */
+    long trackedRun;
+
+    boolean running;
+    private long backups;
     private TestAuthority authority;
     private @Nullable TestNetwork network;
 
@@ -410,7 +414,10 @@ abstract class BackupRig {
                         .setBackup(StoredBackup.newBuilder()
                                 .setBackupId(backup)
                                 .setVmId(VM)
-                                .setVmName("vm1"))
+                                .setVmName("vm1")
+                                .setTakenWallMillis(++backups))
+                        .setRestingMark(running ? "" : "after run " + run)
+                        .setTrackedRun(trackedRun)
                         .setRun(running ? run : 0)
                         .addAllDisks(disks)
                         .setDefinition("{\"cpuCores\":1}")));

@@ -46,14 +46,15 @@ class CephRemediesTest extends CephRig {
     }
 
     @Test
-    void clonesOfAnImageAreNamed() throws Exception {
+    void imageWithClonesIsDeletedAndGoesWithTheLastOfThem() throws Exception {
         ceph(
                 "rbd create vms/parent --size 1; rbd snap create vms/parent@s; rbd clone --rbd-default-clone-format 2 vms/parent@s vms/child");
-        String refusal = one.ask(delete("parent")).getMessage();
-        assertThat(refusal).contains("rbd children");
-        ceph("rbd flatten " + ceph(refusal.substring(refusal.indexOf("rbd children"))));
         one.done(delete("parent"));
         assertThat(ceph("rbd ls vms")).contains("child").doesNotContain("parent");
+        assertThat(ceph("rbd trash ls --all vms")).contains("parent");
+
+        one.done(delete("child"));
+        assertThat(ceph("rbd trash ls --all vms")).doesNotContain("parent");
     }
 
     @Test

@@ -150,6 +150,32 @@ class CephTest extends CephRig {
     }
 
     @Test
+    @Order(3)
+    void cloneOfAnImageOutlivesItAndShowsQemuAllOfItsData() throws Exception {
+        ceph("head -c 10M /dev/urandom >/run/golden; rbd import --no-progress /run/golden vms/golden");
+        for (String name : List.of("first", "second")) {
+            Command.Builder clone = copy(STORE, "golden", name);
+            clone.getCopyVolumeBuilder().setMayShareBlocks(true).setSizeBytes(16 << 20);
+            assertThat(one.done(clone).getDiskContent().getSizeBytes()).isEqualTo(16 << 20);
+        }
+        assertThat(ceph("rbd children vms/golden").lines()).hasSize(2);
+        one.done(delete("golden"));
+
+        // A backup reads only what QEMU's map shows, as qemu-img convert does. A revert must not hide the parent there.
+        ceph(
+                "rbd snap create --no-progress vms/first@a; qemu-io -f raw -c 'write -q 5M 4k' -c 'discard -q 0 4M' rbd:vms/first;"
+                        + " rbd snap create --no-progress vms/first@b; rbd snap rollback --no-progress vms/first@a");
+        assertThat(ceph("truncate -s 16M /run/golden; for name in first second; do"
+                                + " qemu-img convert -f raw rbd:vms/$name /run/back && cmp /run/back /run/golden && echo same; done")
+                        .lines())
+                .containsExactly("same", "same");
+
+        one.done(delete("first"));
+        one.done(delete("second"));
+        assertThat(ceph("rbd ls vms; rbd trash ls --all vms")).doesNotContain("golden");
+    }
+
+    @Test
     @Order(4)
     void lockedOutWriterGetsAnErrorAndOverwritesNothing() throws Exception {
         two.vm(2);

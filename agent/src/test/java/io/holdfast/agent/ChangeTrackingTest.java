@@ -81,6 +81,25 @@ class ChangeTrackingTest extends BackupRig {
     }
 
     @Test
+    void backupOfAVmThatIsOffReadsOnlyWhatHasChanged() throws Exception {
+        guestRuns();
+        write("-P 1 1M 2M");
+        backUp("a");
+        write("-P 2 4M 512");
+        askToShutDown();
+        write(0, "-P 3 9G 512");
+        powerOff();
+        running = false;
+        trackedRun = run;
+        assertThat(readBy("b")).isEqualTo(3 * BLOCK);
+
+        trackedRun = 0;
+        assertThat(readBy("c")).as("both files are as they were").isZero();
+        shell("qemu-io -c 'write -q -P 4 5M 512' disk0");
+        assertThat(readBy("d")).as("all of one disk, and nothing of the other").isEqualTo(2 * MIB + 3 * BLOCK);
+    }
+
+    @Test
     void diskIsReadInFullAfterAKillAndAfterAWriteWhileItWasOff() throws Exception {
         guestRuns();
         write("-P 1 1M 1M");

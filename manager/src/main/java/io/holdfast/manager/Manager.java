@@ -337,6 +337,7 @@ public final class Manager implements AutoCloseable {
                 link,
                 calls,
                 sessions,
+                runner.formerRuns(),
                 world.power(),
                 workers,
                 alarms,

@@ -41,11 +41,13 @@ class StartScriptTest {
     }
 
     @Test
-    void onlyALargeHeapGetsTheOptimisingCompiler() throws IOException {
-        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "512"))).contains("-Xms24m", "TieredStopAtLevel=1");
+    void aSmallHeapGetsTheOptimisingCompilerOnlyForCiphersAndChecksums() throws IOException {
+        assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "512")))
+                .contains("-Xms24m", "Tier4CompileThreshold=2000000000", "com.sun.crypto.provider")
+                .doesNotContain("TieredStopAtLevel");
         assertThat(commandLine(Map.of("HOLDFAST_MANAGER_HEAP", "1024")))
                 .contains("-Xms512m")
-                .doesNotContain("TieredStopAtLevel")
+                .doesNotContain("TieredStopAtLevel", "Tier4CompileThreshold")
                 .endsWith("ManagerMain --state x\n");
     }
 

@@ -54,7 +54,12 @@ public final class BackupJobs implements Runnable {
     private static final Semaphore WHOLE_LISTS = new Semaphore(2);
 
     /** The parts of the agent that jobs use. */
-    record Host(VmCommands.Parts vms, LiveSnapshots snapshots, DiskInspection disks, PullBackups pulls) {}
+    record Host(
+            VmCommands.Parts vms,
+            LiveSnapshots snapshots,
+            DiskInspection disks,
+            PullBackups pulls,
+            RestingDisks resting) {}
 
     private record Taking(String location, String vmId, Thread worker) {}
 
@@ -73,13 +78,19 @@ public final class BackupJobs implements Runnable {
     private final Semaphore threads = new Semaphore(MOST_JOBS);
 
     public BackupJobs(
-            VmCommands.Parts vms, LiveSnapshots snapshots, String libvirtUri, Path runDirectory, Path stateDirectory) {
+            VmCommands.Parts vms,
+            LiveSnapshots snapshots,
+            RestingDisks resting,
+            String libvirtUri,
+            Path runDirectory,
+            Path stateDirectory) {
         Virsh virsh = new Virsh(libvirtUri);
         host = new Host(
                 vms,
                 snapshots,
                 new DiskInspection(vms.hostId(), vms.drivers()),
-                new PullBackups(vms.hypervisor(), virsh, vms.localRuns().locks()));
+                new PullBackups(vms.hypervisor(), virsh, vms.localRuns().locks()),
+                resting);
         volumes = new VolumeFiles(
                 host.disks(), () -> vms.environment().get().datastores().values(), vms.leases());
         folders = runDirectory.resolve("jobs");

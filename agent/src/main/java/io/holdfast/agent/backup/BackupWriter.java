@@ -18,18 +18,22 @@ import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
 import io.holdfast.protocol.agent.TakeBackup;
+import io.holdfast.protocol.disk.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one backup: a layer for each disk, and the manifest when the manager agrees. */
@@ -59,7 +63,11 @@ final class BackupWriter {
 
     /** @param parent the backup since which the disk's bitmap has recorded; null: none can be trusted */
     private record LiveDisk(
-            String id, PullBackups.Target target, DirtyBitmaps.Node node, Catalogue.@Nullable Entry parent) {
+            String id,
+            String datastoreId,
+            PullBackups.Target target,
+            DirtyBitmaps.Node node,
+            Catalogue.@Nullable Entry parent) {
         String parentId() {
             return parent == null ? "" : parent.backup().getBackupId();
         }
@@ -95,7 +103,7 @@ final class BackupWriter {
         }
         for (Disk disk : asked.getDisksList()) {
             if (!live.contains(disk)) {
-                readResting(disk);
+                readResting(disk, before);
             }
         }
         commit();
@@ -160,45 +168,123 @@ final class BackupWriter {
                 host.vms().environment().get());
         DirtyBitmaps.Node node = bitmaps.node(names.alias());
         String id = disk.getDiskId();
-        Catalogue.Entry parent = before.entries().stream()
-                .filter(entry -> !entry.backup().getSignature().isEmpty())
-                .filter(entry -> !asked.getFull()
-                        && node.bitmaps().getOrDefault(entry.backup().getBackupId(), false))
-                .filter(entry ->
-                        before.holds(entry.layersOf(id)) && entry.layersOf(id).size() < MOST_LAYERS)
+        Catalogue.Entry parent = possibleParents(id, before)
+                .filter(entry -> node.bitmaps().getOrDefault(entry.backup().getBackupId(), false))
                 .findFirst()
                 .orElse(null);
         LiveDisk live = new LiveDisk(
-                id, new PullBackups.Target(names.target(), disk.getVolume(), node.sizeBytes()), node, parent);
+                id,
+                disk.getDatastoreId(),
+                new PullBackups.Target(names.target(), disk.getVolume(), node.sizeBytes()),
+                node,
+                parent);
         job.check();
         bitmaps.begin(node, backup.getBackupId(), live.parentId());
         return live;
     }
 
+    /** The backups on whose layers of this disk a further one may lie. */
+    private Stream<Catalogue.Entry> possibleParents(String disk, Catalogue before) {
+        return before.entries().stream()
+                .filter(entry ->
+                        mayBuildOn(entry, disk, before) && entry.layersOf(disk).size() < MOST_LAYERS);
+    }
+
+    private boolean mayBuildOn(Catalogue.Entry entry, String disk, Catalogue before) {
+        return !asked.getFull() && !entry.backup().getSignature().isEmpty() && before.holds(entry.layersOf(disk));
+    }
+
+    private void buildOn(Catalogue.Entry parent, String disk) {
+        chains.put(disk, new ArrayList<>(parent.layersOf(disk)));
+        backup.setIncremental(true);
+        parents.add(parent.backup());
+    }
+
     private void read(LiveDisk disk, Path socket) throws IOException, InterruptedException {
-        try (NbdClient data = NbdClient.ofDisk(socket, disk.target().name())) {
+        try (NbdClient data = NbdClient.ofDisk(socket, disk.target().name()).sharing(disk.datastoreId())) {
             Catalogue.Entry parent = disk.parent();
             if (parent == null || parent.sizeOf(disk.id()) != data.sizeBytes()) {
                 store(disk.id(), data, null);
                 return;
             }
             try (NbdClient changes = bitmaps.changes(socket, disk.node(), disk.parentId())) {
-                chains.put(disk.id(), new ArrayList<>(parent.layersOf(disk.id())));
-                backup.setIncremental(true);
-                parents.add(parent.backup());
-                store(disk.id(), data, new Layer.Changes(changes, new Pace(PullBackups.scratch(bitmaps))));
+                buildOn(parent, disk.id());
+                store(disk.id(), data, new Layer.Changes(changes::blocks, new Pace(PullBackups.scratch(bitmaps))));
             }
         }
     }
 
-    private void readResting(Disk disk) throws IOException, InterruptedException {
+    private void readResting(Disk disk, Catalogue before) throws IOException, InterruptedException {
+        String id = disk.getDiskId();
+        String state = restingState(disk);
+        // Only the newest counts. If the manager does not trust that one, the next backup reads the disk.
+        Optional<Catalogue.Entry> newest = before.entries().stream()
+                .max(Comparator.comparingLong(entry -> entry.backup().getTakenWallMillis()))
+                .filter(entry -> !state.isEmpty() && mayBuildOn(entry, id, before));
+        Optional<StoredDisk> unchanged = newest.stream()
+                .flatMap(entry -> entry.backup().getDisksList().stream())
+                .filter(stored -> stored.getDiskId().equals(id)
+                        && stored.getRestingState().equals(state))
+                .findAny();
+        if (unchanged.isPresent()) {
+            buildOn(newest.orElseThrow(), id);
+            backup.addDisks(unchanged.get());
+            return;
+        }
         Datastore datastore = datastore(disk);
         String volume = Drivers.of(datastore)
                 .checkedName(disk, host.vms().environment().get().datastores().values());
         try (DiskServer server =
                 DiskServer.reading(job, host.disks().image(datastore, volume, disk.getFormat()), datastore)) {
-            store(disk.getDiskId(), server.disk(), null);
+            store(id, server.disk(), changesUntilShutdown(disk, server.disk().sizeBytes(), before));
         }
+        if (restingState(disk).equals(state)) {
+            backup.getDisksBuilder(backup.getDisksCount() - 1).setRestingState(state);
+        }
+    }
+
+    /** Empty: it can't be told whether the disk has changed. */
+    private String restingState(Disk disk) throws IOException {
+        String stamp = asked.getRestingMark().isEmpty() ? "" : host.resting().stamp(disk);
+        return stamp.isEmpty()
+                ? ""
+                : Catalogue.name(Sha256.of(
+                        String.join(" ", asked.getRestingMark(), disk.getDatastoreId(), disk.getVolume(), stamp)));
+    }
+
+    /** Builds on a backup of the VM's last run, if that has left its bitmap here. Null: the disk is read in full. */
+    private Layer.@Nullable Changes changesUntilShutdown(Disk disk, long sizeBytes, Catalogue before)
+            throws IOException, InterruptedException {
+        // The bitmap of a larger disk would not fit the heap.
+        if (asked.getTrackedRun() == 0 || sizeBytes > LayerMap.LARGEST_BYTES) {
+            return null;
+        }
+        Map<String, Catalogue.Entry> byBitmap = new HashMap<>();
+        possibleParents(disk.getDiskId(), before)
+                .filter(entry -> entry.sizeOf(disk.getDiskId()) == sizeBytes)
+                .forEach(entry -> byBitmap.put(bitmaps.since(entry.backup().getBackupId()), entry));
+        BitSet changed = new BitSet((int) Math.ceilDiv(sizeBytes, NbdClient.BLOCK));
+        Optional<Catalogue.Entry> parent = host.resting()
+                .changes(
+                        backup.getVmId(),
+                        asked.getTrackedRun(),
+                        disk,
+                        byBitmap.keySet(),
+                        (offset, length) -> changed.set(firstBlock(offset), endBlock(offset + length)))
+                .map(byBitmap::get);
+        if (parent.isEmpty()) {
+            return null;
+        }
+        buildOn(parent.get(), disk.getDiskId());
+        return new Layer.Changes((offset, length) -> changed.get(firstBlock(offset), endBlock(offset + length)), null);
+    }
+
+    private static int firstBlock(long offset) {
+        return (int) (offset / NbdClient.BLOCK);
+    }
+
+    private static int endBlock(long end) {
+        return (int) Math.ceilDiv(end, NbdClient.BLOCK);
     }
 
     private void readFirmware() throws IOException {
@@ -255,8 +341,9 @@ final class BackupWriter {
         Catalogue after = Catalogue.read(restic, Catalogue.vmTag(asked.getBackup()));
         for (Disk disk : asked.getDisksList()) {
             List<String> chain = chains.computeIfAbsent(disk.getDiskId(), id -> new ArrayList<>());
-            chain.add(after.layerOf(
-                    attempt + "/" + disk.getDiskId(), Objects.requireNonNull(snapshots.get(disk.getDiskId()))));
+            if (snapshots.get(disk.getDiskId()) instanceof String snapshot) {
+                chain.add(after.layerOf(attempt + "/" + disk.getDiskId(), snapshot));
+            }
             if (!after.holds(chain)) {
                 throw new IOException("an older layer was deleted during the backup");
             }

@@ -55,6 +55,7 @@ final class Catalogue {
     private static final int NAME_DIGITS = 24;
     private static final int LARGEST_MANIFEST = 2 << 20;
     private static final String SIGNATURE = "signature";
+    private static final String RESTING = "resting.";
     private static final int PART_SNAPSHOTS = 4000;
     /** About 10 MB of the agent's small heap. */
     private static final int MOST_SNAPSHOTS = 20_000;
@@ -244,7 +245,10 @@ final class Catalogue {
             if (key.startsWith("disk.")) {
                 String disk = key.substring("disk.".length()).intern();
                 List<String> words = List.of(value.split(":", -1));
-                backup.addDisks(StoredDisk.newBuilder().setDiskId(disk).setSizeBytes(Long.parseLong(words.getFirst())));
+                backup.addDisks(StoredDisk.newBuilder()
+                        .setDiskId(disk)
+                        .setSizeBytes(Long.parseLong(words.getFirst()))
+                        .setRestingState(tags.getOrDefault(RESTING + disk, "")));
                 backup.setIncremental(backup.getIncremental() || words.size() > 2);
                 chains.put(disk, words.stream().skip(1).map(String::intern).toList());
             }
@@ -297,6 +301,9 @@ final class Catalogue {
         for (StoredDisk disk : backup.getDisksList()) {
             tags.add("disk." + disk.getDiskId() + "=" + disk.getSizeBytes() + ":"
                     + String.join(":", Objects.requireNonNull(chains.get(disk.getDiskId()))));
+            if (!disk.getRestingState().isEmpty()) {
+                tags.add(RESTING + disk.getDiskId() + "=" + disk.getRestingState());
+            }
         }
         return tags;
     }

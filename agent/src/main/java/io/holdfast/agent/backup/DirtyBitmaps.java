@@ -170,6 +170,11 @@ public final class DirtyBitmaps {
                 name(node), node.getAsJsonObject("image").get("virtual-size").getAsLong(), own, all);
     }
 
+    /** The name of this reader's bitmap with the changes since a backup. */
+    String since(String backupId) {
+        return prefix + backupId;
+    }
+
     /** Begins the bitmap of a new backup, and removes all others but that of its parent. */
     void begin(Node node, String backupId, String parentId) throws IOException {
         for (String old : node.bitmaps().keySet()) {

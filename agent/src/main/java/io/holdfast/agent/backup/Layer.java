@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +28,8 @@ final class Layer {
     /** Members never cross a multiple of this, so two full reads give the same bytes, and restic stores them once. */
     private static final int MEMBER_BLOCKS = 32;
 
-    private static final int MEMBER_BYTES = MEMBER_BLOCKS * NbdClient.BLOCK;
-    private static final long WINDOW_BYTES = 128L << 20;
+    static final int MEMBER_BYTES = MEMBER_BLOCKS * NbdClient.BLOCK;
+
     private static final int RECORD = 512;
     private static final int NAME_DIGITS = 16;
     private static final int MODE_AT = 100;
@@ -45,8 +46,17 @@ final class Layer {
         void at(double share) throws IOException;
     }
 
-    /** What an incremental backup reads, and how fast. */
-    record Changes(NbdClient bitmap, Pace pace) {}
+    /** Tells which blocks of a range have changed. Bit 0 is the block at the offset. */
+    interface ChangedBlocks {
+        BitSet in(long offset, long length) throws IOException;
+    }
+
+    /**
+     * What an incremental backup reads, and how fast.
+     *
+     * @param pace null: no guest uses the disk
+     */
+    record Changes(ChangedBlocks blocks, @Nullable Pace pace) {}
 
     /**
      * Gives the number of bytes that were read.
@@ -56,42 +66,23 @@ final class Layer {
     static long write(NbdClient disk, @Nullable Changes changes, OutputStream out, Progress progress)
             throws IOException {
         long size = disk.sizeBytes();
-        long read = 0;
+        AtomicLong read = new AtomicLong();
         BitSet index = new BitSet();
         boolean indexed = size <= LayerMap.LARGEST_BYTES;
         byte[] piece = new byte[NbdClient.BLOCK];
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment buffer = arena.allocate(MEMBER_BYTES);
             MemorySegment zeros = arena.allocate(MEMBER_BYTES);
-            for (long window = 0; window < size; window += WINDOW_BYTES) {
-                progress.at((double) window / size);
-                long length = Math.min(WINDOW_BYTES, size - window);
-                BitSet blocks = changes == null
-                        ? data(disk, window, length)
-                        : changes.bitmap().blocks(window, length);
-                int first = blocks.nextSetBit(0);
-                while (first >= 0) {
-                    int end = memberEnd(blocks, first);
-                    long offset = window + (long) first * NbdClient.BLOCK;
-                    MemorySegment member =
-                            buffer.asSlice(0, Math.min((long) (end - first) * NbdClient.BLOCK, size - offset));
-                    if (changes == null) {
-                        disk.readFully(member, offset);
-                    } else {
-                        changes.pace().read(() -> disk.readFully(member, offset));
+            new MemberReader(disk, changes, progress).copyTo((member, offset) -> {
+                read.addAndGet(member.byteSize());
+                // Zeros among the changes must cover what an older layer has there.
+                if (changes != null || member.mismatch(zeros.asSlice(0, member.byteSize())) >= 0) {
+                    put(member, offset, piece, out);
+                    if (indexed) {
+                        index.set((int) (offset / NbdClient.BLOCK), (int)
+                                Math.ceilDiv(offset + member.byteSize(), NbdClient.BLOCK));
                     }
-                    read += member.byteSize();
-                    // Zeros among the changes must cover what an older layer has there.
-                    if (changes != null || member.mismatch(zeros.asSlice(0, member.byteSize())) >= 0) {
-                        put(member, offset, piece, out);
-                        if (indexed) {
-                            index.set((int) (window / NbdClient.BLOCK) + first, (int) (window / NbdClient.BLOCK) + end);
-                        }
-                    }
-                    progress.at((double) offset / size);
-                    first = blocks.nextSetBit(end);
                 }
-            }
+            });
         }
         out.write(new byte[2 * RECORD]);
         if (indexed) {
@@ -100,7 +91,7 @@ final class Layer {
             out.write(new byte[indexBytes(size) - bits.length]);
             out.write(INDEX_MARK);
         }
-        return read;
+        return read.get();
     }
 
     private static int indexBytes(long size) {
@@ -139,22 +130,13 @@ final class Layer {
         }
     }
 
-    private static int memberEnd(BitSet blocks, int first) {
+    /** The block after the member that begins at this block. */
+    static int memberEnd(BitSet blocks, int first) {
         int end = first + 1;
         while (end % MEMBER_BLOCKS != 0 && blocks.get(end)) {
             end++;
         }
         return end;
-    }
-
-    /**
-     * QEMU looks at the scratch file and then at the disk. A block that the guest zeroes in between seems to have been
-     * zero. That can happen to a block only once, so one of two answers is right.
-     */
-    private static BitSet data(NbdClient disk, long offset, long length) throws IOException {
-        BitSet blocks = disk.blocks(offset, length);
-        blocks.or(disk.blocks(offset, length));
-        return blocks;
     }
 
     /** QEMU's disks consist of whole sectors, so no member needs padding. */

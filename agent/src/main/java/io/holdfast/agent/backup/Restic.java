@@ -32,6 +32,9 @@ final class Restic {
     private static final Pattern ABSENT = Pattern.compile("config file|bucket does not exist");
     private static final String RETRY = "returned error, retrying";
     private static final int RETRY_SECONDS = 5;
+    /** A restore loads so many blobs at once. Restic's own default is 2 for a directory, and 5 for a server. */
+    private static final int CONNECTIONS = 8;
+
     private static final String LOG = "restic.log";
     private static final String MOUNT_LOG = "mount.log";
     /** Restic dies with the agent, gives way to the guests, and is the first to go when memory runs out. */
@@ -213,7 +216,12 @@ final class Restic {
     }
 
     private List<String> options() {
-        return Stream.of("s3.region=" + access.getS3Region(), "s3.bucket-lookup=" + access.getS3BucketLookup())
+        return Stream.of(
+                        "s3.region=" + access.getS3Region(),
+                        "s3.bucket-lookup=" + access.getS3BucketLookup(),
+                        "local.connections=" + CONNECTIONS,
+                        "rest.connections=" + CONNECTIONS,
+                        "s3.connections=" + CONNECTIONS)
                 .filter(option -> !option.endsWith("="))
                 .map(option -> "--option=" + option)
                 .toList();

@@ -213,7 +213,8 @@ final class RestingSource {
 
     private boolean noted(Disk disk, String base, Extents.Taker taker) throws IOException {
         try {
-            return tracking.changes(order.getVmId(), order.getRun(), disk, DirtyBitmaps.fine(base), taker::take);
+            return tracking.changes(order.getVmId(), order.getRun(), disk, List.of(DirtyBitmaps.fine(base)), taker)
+                    .isPresent();
         } catch (InterruptedException e) {
             throw Waits.stopped();
         }

@@ -22,7 +22,7 @@ public interface VolumeStore {
     /** Bytes that are read at a time. */
     int PIECE = 256 << 10;
 
-    /** Gives the piece at an offset; it is valid until the next call. */
+    /** Gives the pieces from front to back. Each begins where the last has ended, and is valid until the next call. */
     interface Pieces {
         ByteBuffer at(long offset) throws IOException;
     }
@@ -81,6 +81,15 @@ public interface VolumeStore {
     /** Makes a plain draft from an image. */
     void copy(Source source, String draft, long sizeBytes, Converter converter)
             throws IOException, InterruptedException;
+
+    /**
+     * Makes a plain draft that shares the blocks of an image which never changes. The image can still be deleted.
+     *
+     * @return false: this storage can't, and nothing was made
+     */
+    default boolean cloneImage(String image, String draft, long sizeBytes) throws IOException {
+        return false;
+    }
 
     /** Gives an empty draft the room for what an image holds now. Most storage finds room at each write. */
     default void reserve(Source source, String draft, long sizeBytes) throws IOException, InterruptedException {}

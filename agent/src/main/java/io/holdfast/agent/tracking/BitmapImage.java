@@ -1,6 +1,7 @@
 package io.holdfast.agent.tracking;
 
 import io.holdfast.agent.backup.DirtyBitmaps;
+import io.holdfast.agent.replication.blocks.Extents;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.protocol.peer.TrackedDisk;
 import java.io.IOException;
@@ -86,7 +87,7 @@ final class BitmapImage {
     }
 
     /** Tells the dirty ranges of a bitmap in ascending order. */
-    void extents(String name, long diskBytes, ChangeTracking.Extents to) throws IOException {
+    void extents(String name, long diskBytes, Extents.Taker to) throws IOException {
         Stored bitmap = Objects.requireNonNull(stored.get(name));
         long grain = 1L << bitmap.grainBits();
         long bits = Math.ceilDiv(diskBytes, grain);
@@ -104,7 +105,7 @@ final class BitmapImage {
             while (from >= 0 && first + from < bits) {
                 int end = dirty.nextClearBit(from);
                 long offset = (first + from) * grain;
-                to.accept(offset, Math.min(diskBytes, (first + end) * grain) - offset);
+                to.take(offset, Math.min(diskBytes, (first + end) * grain) - offset);
                 from = dirty.nextSetBit(end);
             }
         }

@@ -1,5 +1,7 @@
 package io.holdfast.agent.tracking;
 
+import io.holdfast.agent.backup.RestingDisks;
+import io.holdfast.agent.replication.blocks.Extents;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.Hypervisor;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Lets dirty bitmaps outlive a live move and an ordered shutdown. The run that ends leaves a tracking file, which only
  * the very next run takes. {@link #run} belongs to a thread of its own.
  */
-public final class ChangeTracking implements Runnable {
+public final class ChangeTracking implements Runnable, RestingDisks {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeTracking.class);
     private static final long SWEEP_MILLIS = 2000;
 
@@ -43,11 +46,6 @@ public final class ChangeTracking implements Runnable {
     public interface Peers {
         /** Copies a tracking file from the former run's host. Gives up within seconds. */
         void fetch(String vmId, FormerRun former, Path into) throws IOException, InterruptedException;
-    }
-
-    /** Takes ranges of a disk, in bytes. */
-    public interface Extents {
-        void accept(long offset, long length) throws IOException;
     }
 
     private record Expected(long targetRun, FormerRun former) {}
@@ -178,12 +176,8 @@ public final class ChangeTracking implements Runnable {
         return files.piece(asked);
     }
 
-    /**
-     * Tells in ascending order what a bitmap held when its run was shut down on this host.
-     *
-     * @return false: that is not known, and nothing was told
-     */
-    public boolean changes(String vmId, long run, Disk disk, String bitmap, Extents to)
+    @Override
+    public Optional<String> changes(String vmId, long run, Disk disk, Collection<String> bitmaps, Extents.Taker to)
             throws IOException, InterruptedException {
         DomainDisk wanted = DomainDisk.of(disk, parts.environment().get());
         try (FileChannel image = FileChannel.open(
@@ -193,15 +187,16 @@ public final class ChangeTracking implements Runnable {
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             TrackedDisk found = unpack(vmId, run, wanted, image);
-            if (!found.containsBitmaps(bitmap)) {
-                return false;
+            Optional<String> bitmap =
+                    bitmaps.stream().filter(found::containsBitmaps).findFirst();
+            if (bitmap.isPresent()) {
+                new BitmapImage(image).extents(bitmap.get(), found.getSizeBytes(), to);
             }
-            new BitmapImage(image).extents(bitmap, found.getSizeBytes(), to);
-            return true;
+            return bitmap;
         }
     }
 
-    /** Changes with each write to a disk that is a file. Empty for any other. */
+    @Override
     public String stamp(Disk disk) throws IOException {
         return DomainDisk.of(disk, parts.environment().get()).stamp();
     }

@@ -34,15 +34,18 @@ public final class VolumeCopy extends FollowedWork {
         if (asked.hasFirmware()) {
             return firmware(id);
         }
-        VolumeStore.Source source = asked.hasSnapshot()
-                ? volumes.snapshot(asked.getSourceDatastore(), asked.getSnapshot())
-                : new VolumeStore.Source(volumes.source(asked), Drivers.of(asked.getSourceDatastore()));
         try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
-            draft.copy(
-                    source,
-                    asked.getSizeBytes(),
-                    arguments -> convert(arguments, this::tell, asked.getSourceDatastore(), asked.getDatastore()),
-                    this::giveUp);
+            checkWanted();
+            if (!draft.cloneImage(asked)) {
+                VolumeStore.Source source = asked.hasSnapshot()
+                        ? volumes.snapshot(asked.getSourceDatastore(), asked.getSnapshot())
+                        : new VolumeStore.Source(volumes.source(asked), Drivers.of(asked.getSourceDatastore()));
+                draft.copy(
+                        source,
+                        asked.getSizeBytes(),
+                        arguments -> convert(arguments, this::tell, asked.getSourceDatastore(), asked.getDatastore()),
+                        this::giveUp);
+            }
             if (!asked.getVariablesOf().isEmpty()) {
                 volumes.copyVariables(asked);
             }

@@ -184,6 +184,16 @@ public final class VolumeFiles {
             }
         }
 
+        /** Makes it a clone of the copy's source, where the storage can. False: it must be copied. */
+        public boolean cloneImage(CopyVolume copy) throws IOException {
+            return copy.getMayShareBlocks()
+                    && copy.getSourceDatastore().getDatastoreId().equals(datastore.getDatastoreId())
+                    && !shared
+                    && !Encryption.of(file)
+                    && !Encryption.of(copy.getSourceVolume())
+                    && store.cloneImage(checked(datastore, copy.getSourceVolume()), name, copy.getSizeBytes());
+        }
+
         /** Makes it an empty disk. */
         public void create(long sizeBytes) throws IOException, InterruptedException {
             if (shared && allocation(datastore) == Allocation.AHEAD) {

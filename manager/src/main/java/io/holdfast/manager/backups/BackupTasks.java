@@ -20,12 +20,14 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.http.VmOperations;
 import io.holdfast.manager.link.AgentCommands;
+import io.holdfast.manager.link.FormerRuns;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.BackupWork;
+import io.holdfast.protocol.agent.FormerRun;
 import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.TakeBackup;
@@ -33,6 +35,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -47,6 +50,7 @@ public record BackupTasks(
         BackupQueue queue,
         BrokenBackups broken,
         Predicate<VmId> uncustomized,
+        FormerRuns formerRuns,
         LongSupplier wallMillis,
         Workers workers) {
     /** So many references fit into one command. The next prune takes the rest. */
@@ -75,11 +79,18 @@ public record BackupTasks(
         }
         Placement placement = state.placements().get(vm.id());
         Placement live = placement != null && placement.live() ? placement : null;
+        Datastore[] datastores =
+                vm.datastores().stream().map(state.datastores()::get).toArray(Datastore[]::new);
+        long nextRun = live != null || vm.onStandby() ? 0 : highestRun(state, vm) + 1;
+        Optional<FormerRun> former = formerRuns.before(state, id, nextRun);
+        // The host of the last run knows which blocks have changed.
+        Optional<Host> tracking = HostCalls.allReaching(state, datastores).stream()
+                .filter(each -> former.isPresent()
+                        && each.id().value().equals(former.get().getHostId()))
+                .findAny();
         Host host = live != null
                 ? state.hosts().get(live.servingHost())
-                : HostCalls.reaching(
-                        state,
-                        vm.datastores().stream().map(state.datastores()::get).toArray(Datastore[]::new));
+                : tracking.isPresent() ? tracking.get() : HostCalls.reaching(state, datastores);
         if (host == null) {
             throw BackupText.NO_HOST_FOR_VM.failure();
         }
@@ -90,6 +101,8 @@ public record BackupTasks(
                         .setPolicy(policy == null ? "" : policy.name()))
                 .setRun(live == null ? 0 : live.servingRun())
                 .setDefinition(VmDefinition.of(state, vm, uncustomized.test(id)))
+                .setRestingMark(nextRun == 0 ? "" : client.signatures().site() + " " + nextRun)
+                .setTrackedRun(tracking.isPresent() ? former.orElseThrow().getRun() : 0)
                 .setFull(full)
                 .setBytesPerSecond(policy == null ? 0 : policy.bytesPerSecond());
         vm.disks().forEach(disk -> take.addDisks(AgentCommands.disk(disk)));

@@ -27,6 +27,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
                 queue,
                 new BrokenBackups(records, client, frame.workers()::nanos),
                 vm -> Customizer.unfinished(frame.ledger(), vm),
+                frame.formerRuns(),
                 frame::wallMillis,
                 frame.workers());
         RestoreTests tests =

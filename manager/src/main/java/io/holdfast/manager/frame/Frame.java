@@ -9,6 +9,7 @@ import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.leadership.LeadershipView;
 import io.holdfast.manager.link.AgentLink;
+import io.holdfast.manager.link.FormerRuns;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.power.PowerControl;
@@ -40,6 +41,7 @@ public record Frame(
         AgentLink link,
         HostCalls calls,
         HostSessions sessions,
+        FormerRuns formerRuns,
         PowerControl power,
         Workers workers,
         Alarms alarms,

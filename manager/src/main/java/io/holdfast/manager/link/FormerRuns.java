@@ -8,17 +8,20 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.protocol.agent.FormerRun;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.VirtualMachine;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells a start where the tracking file of the run before it lies (docs/decisions/changed-block-tracking.md). No host
- * could see that a disk was lent to another VM in between. So only a leader that has watched the VM ever since that run
- * lived names it. Nothing is stored: to forget costs one full read.
+ * Tells a start or a backup where the tracking file of the run before it lies
+ * (docs/decisions/changed-block-tracking.md). No host could see that a disk was lent to another VM in between. So only
+ * a leader that has watched the VM ever since that run lived names it. Nothing is stored: to forget costs one full
+ * read.
  */
 public final class FormerRuns {
     private record Watched(long epoch, HostId host, long run, long nextRun, List<Disk> disks) {}
@@ -42,7 +45,8 @@ public final class FormerRuns {
     public void committed(List<Change> changes) {
         for (Change change : changes) {
             if (change instanceof Change.PutVm(Vm vm)) {
-                watched.computeIfPresent(vm.id(), (_, its) -> its.disks().equals(vm.disks()) ? its : null);
+                watched.computeIfPresent(
+                        vm.id(), (_, its) -> its.disks().equals(vm.disks()) && !vm.onStandby() ? its : null);
             } else if (change instanceof Change.RemoveVm(VmId vm)) {
                 watched.remove(vm);
             }
@@ -50,17 +54,23 @@ public final class FormerRuns {
     }
 
     public void complete(State state, StartVm.Builder start) {
-        VmId id = new VmId(start.getVmId());
+        before(state, new VmId(start.getVmId()), start.getRun()).ifPresent(start::setFormer);
+    }
+
+    /** The run whose tracking file holds all changes to the VM's disks until this run begins. */
+    public Optional<FormerRun> before(State state, VmId id, long nextRun) {
         if (watched.get(id) instanceof Watched former
                 && former.epoch() == state.epoch()
-                && former.nextRun() == start.getRun()
+                && former.nextRun() == nextRun
                 && state.vms().get(id) instanceof Vm vm
                 && vm.disks().equals(former.disks())
                 && state.hosts().get(former.host()) instanceof Host host) {
-            start.getFormerBuilder()
+            return Optional.of(FormerRun.newBuilder()
                     .setRun(former.run())
                     .setHostId(host.id().value())
-                    .setAddress(AgentCommands.withoutPort(host.managementAddress()));
+                    .setAddress(AgentCommands.withoutPort(host.managementAddress()))
+                    .build());
         }
+        return Optional.empty();
     }
 }

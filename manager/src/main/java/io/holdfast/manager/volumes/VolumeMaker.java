@@ -373,7 +373,7 @@ public final class VolumeMaker {
         if (copy.snapshot() instanceof SnapshotId snapshot) {
             asked.setSnapshot(at(copy, snapshot));
         } else {
-            asked.setSourceVolume(copy.volume());
+            asked.setSourceVolume(copy.volume()).setMayShareBlocks(!volume.image() && isImage(state, copy));
         }
         Volume.Source.Variables variables = copy.variables();
         if (variables != null) {
@@ -381,6 +381,13 @@ public final class VolumeMaker {
                     .setVariablesTo(variables.to().value());
         }
         return copied(state, volume, copy.datastore(), asked, work);
+    }
+
+    private static boolean isImage(State state, Volume.Source.Copy source) {
+        return state.volumes().values().stream()
+                .anyMatch(volume -> volume.image()
+                        && volume.datastore().equals(source.datastore())
+                        && volume.file().equals(source.volume()));
     }
 
     private Request.FinishVolume firmware(State state, Volume volume, Volume.Source.Firmware firmware, Work work)

@@ -86,26 +86,20 @@ public final class Rados implements AutoCloseable {
     private void open(CephPool asked, int seconds) throws IOException {
         String monitorSeconds = String.valueOf(Math.min(seconds, MONITOR_SECONDS));
         String monitors = String.join(",", asked.getMonitorsList());
-        Map<String, String> settings = Map.of(
-                "mon_host",
-                monitors,
-                "key",
-                asked.getKey(),
-                "keyring",
-                "/dev/null",
-                "client_mount_timeout",
-                monitorSeconds,
-                "rados_mon_op_timeout",
-                monitorSeconds,
-                "rados_osd_op_timeout",
-                String.valueOf(seconds),
+        Map<String, String> settings = Map.ofEntries(
+                Map.entry("mon_host", monitors),
+                Map.entry("key", asked.getKey()),
+                Map.entry("keyring", "/dev/null"),
+                Map.entry("client_mount_timeout", monitorSeconds),
+                Map.entry("rados_mon_op_timeout", monitorSeconds),
+                Map.entry("rados_osd_op_timeout", String.valueOf(seconds)),
                 // A client learns of a dead OSD from its monitor, which may have died with that OSD.
-                "mon_client_ping_interval",
-                "1",
-                "mon_client_ping_timeout",
-                "3",
-                "ms_async_op_threads",
-                "1");
+                Map.entry("mon_client_ping_interval", "1"),
+                Map.entry("mon_client_ping_timeout", "3"),
+                Map.entry("ms_async_op_threads", "1"),
+                // Only in this format can a parent be removed before its clones.
+                Map.entry("rbd_default_clone_format", "2"),
+                Map.entry("rbd_move_parent_to_trash_on_remove", "true"));
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment made = arena.allocate(ValueLayout.ADDRESS);
             check("begin", LibCeph.call("rados_create", made, asked.getUser()));

@@ -24,7 +24,8 @@ public final class RbdImage implements AutoCloseable {
 
     private static final String LOCK = "rbd_lock";
     private static final int TOO_SMALL = -34;
-    private static final int NOT_EMPTY = -39;
+    private static final int EXISTS = -17;
+    private static final String CLONED_SNAPSHOT = "base-of-clones";
     private static final long TEXT_BYTES = 4096;
     private static final int MOST_ENTRIES = 512;
     /** Of rbd_image_watcher_t, which begins with its address, and of rbd_snap_info_t, which ends with its name. */
@@ -90,6 +91,48 @@ public final class RbdImage implements AutoCloseable {
         }
     }
 
+    /**
+     * Makes an image that reads from its parent until it is written. The parent must never change.
+     *
+     * @return false: the parent is too large, or lacks one of our features
+     */
+    static boolean createClone(Rados rados, String parent, String name, long sizeBytes) throws IOException {
+        try (RbdImage open = new RbdImage(rados, parent)) {
+            if (open.sizeBytes() > sizeBytes || (open.number("rbd_get_features") & FEATURES) != FEATURES) {
+                return false;
+            }
+        }
+        int result = cloneSnapshot(rados, parent, name);
+        if (result == Rados.NOT_FOUND) {
+            try (RbdImage open = new RbdImage(rados, parent, "rbd_open")) {
+                int taken = LibCeph.call("rbd_snap_create", open.image, CLONED_SNAPSHOT);
+                rados.check("take a snapshot of " + parent, taken == EXISTS ? 0 : taken);
+            }
+            result = cloneSnapshot(rados, parent, name);
+        }
+        rados.check("clone image " + parent, result);
+        try (RbdImage open = new RbdImage(rados, name, "rbd_open")) {
+            if (open.sizeBytes() < sizeBytes) {
+                rados.check("grow image " + name, LibCeph.call("rbd_resize", open.image, sizeBytes));
+            }
+        }
+        return true;
+    }
+
+    private static int cloneSnapshot(Rados rados, String parent, String name) {
+        try (Arena arena = Arena.ofConfined()) {
+            return LibCeph.call(
+                    "rbd_clone",
+                    rados.io(),
+                    parent,
+                    CLONED_SNAPSHOT,
+                    rados.io(),
+                    name,
+                    FEATURES,
+                    arena.allocate(ValueLayout.JAVA_INT));
+        }
+    }
+
     /** Writes the first bytes of an image that no guest has yet. */
     static void writeHeader(Rados rados, String name, byte[] header) throws IOException {
         try (RbdImage open = new RbdImage(rados, name, "rbd_open");
@@ -105,7 +148,10 @@ public final class RbdImage implements AutoCloseable {
         rados.check("name image " + to, LibCeph.call("rbd_rename", rados.io(), from, to));
     }
 
-    /** Removes an image with its snapshots. Fails while a living client has it open. */
+    /**
+     * Removes an image with its snapshots. Fails while a living client has it open. One that has clones waits in Ceph's
+     * trash, and goes with the last of them.
+     */
     public static void remove(Rados rados, String name) throws IOException {
         if (opens(rados, name)) {
             try (RbdImage image = new RbdImage(rados, name)) {
@@ -120,11 +166,7 @@ public final class RbdImage implements AutoCloseable {
             }
         }
         int result = LibCeph.call("rbd_remove", rados.io(), name);
-        if (result == NOT_EMPTY) {
-            throw new IOException(
-                    "image " + name + " has clones; first flatten or remove those that this lists: rbd children --all "
-                            + rados.pool() + "/" + name);
-        }
+
         if (result != Rados.NOT_FOUND) {
             rados.check("remove image " + name, result);
         } else if (opens(rados, name)) {

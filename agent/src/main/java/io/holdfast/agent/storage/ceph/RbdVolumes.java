@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage.ceph;
 
+import io.holdfast.agent.bulk.OrderedPool;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.encryption.Luks;
 import io.holdfast.agent.encryption.VolumeKeys;
@@ -11,11 +12,13 @@ import io.holdfast.protocol.agent.DiskFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Volumes as raw RBD images in a Ceph pool. */
 record RbdVolumes(Datastore datastore) implements Spool.Behind {
     private static final long SECTOR = 512;
+    private static final int READS_AT_ONCE = 8;
 
     @Override
     public StorageDriver driver() {
@@ -60,6 +63,13 @@ record RbdVolumes(Datastore datastore) implements Spool.Behind {
     }
 
     @Override
+    public boolean cloneImage(String image, String draft, long sizeBytes) throws IOException {
+        try (Rados rados = connect()) {
+            return RbdImage.createClone(rados, image, draft, Math.ceilDiv(sizeBytes, SECTOR) * SECTOR);
+        }
+    }
+
+    @Override
     public void publish(String draft, String name) throws IOException {
         try (Rados rados = connect()) {
             RbdImage.rename(rados, draft, name);
@@ -86,8 +96,17 @@ record RbdVolumes(Datastore datastore) implements Spool.Behind {
     @Override
     public void read(String name, Reading reading) throws IOException, InterruptedException {
         try (Rados rados = connect();
-                RbdImage image = new RbdImage(rados, name)) {
-            reading.read(image.sizeBytes(), offset -> ByteBuffer.wrap(image.read(offset, PIECE)));
+                RbdImage image = new RbdImage(rados, name);
+                OrderedPool<byte[]> reads = new OrderedPool<>("rbd-read", READS_AT_ONCE)) {
+            long sizeBytes = image.sizeBytes();
+            AtomicLong requested = new AtomicLong();
+            reading.read(sizeBytes, _ -> {
+                while (!reads.isFull() && requested.get() < sizeBytes) {
+                    long offset = requested.getAndAdd(PIECE);
+                    reads.submit(() -> image.read(offset, PIECE));
+                }
+                return ByteBuffer.wrap(reads.take());
+            });
         }
     }
 

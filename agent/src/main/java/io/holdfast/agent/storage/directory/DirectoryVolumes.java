@@ -80,7 +80,7 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
     public void copy(Source source, String draft, long sizeBytes, Converter converter)
             throws IOException, InterruptedException {
         String file = directory.resolve(draft).toString();
-        converter.convert(source.between(List.of("-O", "qcow2", "-o", clusters(sizeBytes)), file));
+        converter.convert(source.between(List.of("-W", "-O", "qcow2", "-o", clusters(sizeBytes)), file));
         DiskTools.work(List.of("qemu-img", "resize", "-q", "-f", "qcow2", file, String.valueOf(sizeBytes)), driver());
     }
 

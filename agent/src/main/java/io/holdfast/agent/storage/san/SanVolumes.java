@@ -103,7 +103,7 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
         create(draft, sizeBytes, DiskFormat.DISK_QCOW2);
         reserve(source, draft, sizeBytes);
         converter.convert(source.between(
-                List.of("-n", "--target-is-zero", "-O", "qcow2"),
+                List.of("-n", "--target-is-zero", "-W", "-O", "qcow2"),
                 group.open(draft).toString()));
     }
 
