@@ -1,6 +1,5 @@
 package io.holdfast.simulator;
 
-import io.holdfast.simulator.explore.Explorer;
 import io.holdfast.simulator.fault.FaultKind;
 import io.holdfast.simulator.fault.Schedule;
 import io.holdfast.simulator.json.Json;
@@ -20,7 +19,6 @@ public final class Main {
     private static final String USAGE = """
             usage: holdfast simulate --seeds N [--from S] [--hosts H] [--vms V] [--faults NAME,NAME,…] [--threads T] [--json] [--trace] [--schedule TEXT]
                    holdfast simulate --scenarios FILE.json --out RESULTS.json [--threads T] [--trace]
-                   holdfast simulate --explore [BUDGET] [--json]
                    holdfast simulate --curve [--json]
                    holdfast simulate --sites N [--from S] [--json] [--trace]
               --seeds N       so many random histories
@@ -37,9 +35,6 @@ public final class Main {
               --trace         print the story of each history
               --schedule TEXT these faults instead of the seed's own (as a violation prints them)
               --curve         the share of guests that a pause of the networks ends, by its length
-              --explore       search every interleaving of a small cluster of two hosts and two managers; the budget:
-                              --vms 1|2 (1), --fault-budget N (2) faults in the first --fault-seconds N (2),
-                              --losses N (1) lost commands, --seconds N (20) looked at
             exit code: 0 no violation, 1 a violation, 2 wrong arguments or input
             """;
 
@@ -47,14 +42,12 @@ public final class Main {
     private long sites;
     private long from = 1;
     private int hosts = Options.DEFAULT.hosts();
-    private int vms;
+    private int vms = Options.DEFAULT.vms();
     private int threads = Runtime.getRuntime().availableProcessors();
-    private boolean explore;
     private boolean curve;
     private boolean aimed;
     private boolean sharedDisks;
     private boolean passthrough;
-    private Explorer.Budget budget = Explorer.Budget.SMALL;
     private List<FaultKind> faults = Options.DEFAULT.faults();
     private boolean json;
     private boolean trace;
@@ -81,9 +74,6 @@ public final class Main {
             if (main.curve) {
                 return Curve.run(main.json, out);
             }
-            if (main.explore) {
-                return Exploration.run(main.budget, main.json, out);
-            }
             return main.scenarios == null ? main.histories(out, err) : main.scenarios(out, err);
         } catch (IllegalArgumentException | IOException e) {
             err.println("holdfast simulate: " + e.getMessage());
@@ -97,7 +87,6 @@ public final class Main {
             switch (argument) {
                 case "--json" -> json = true;
                 case "--trace" -> trace = true;
-                case "--explore" -> explore = true;
                 case "--shared-disks" -> sharedDisks = true;
                 case "--passthrough" -> passthrough = true;
                 case "--curve" -> curve = true;
@@ -124,20 +113,11 @@ public final class Main {
     }
 
     private void check() {
-        if (seeds == 0 && sites == 0 && scenarios == null && !explore && !curve) {
+        if (seeds == 0 && sites == 0 && scenarios == null && !curve) {
             throw new IllegalArgumentException("nothing asked\n" + USAGE);
         }
         if (scenarios != null && this.out == null) {
             throw new IllegalArgumentException("--scenarios needs --out RESULTS.json");
-        }
-        if (explore && vms > 2) {
-            throw new IllegalArgumentException("--vms: an exhaustive search has 1 or 2 VMs, not " + vms);
-        }
-        if (explore && vms > 0) {
-            budget = budget.withVms(vms);
-        }
-        if (vms == 0) {
-            vms = Options.DEFAULT.vms();
         }
     }
 
@@ -156,10 +136,6 @@ public final class Main {
                 faults = Arrays.stream(value.split(",")).map(FaultKind::parse).toList();
             case "--schedule" -> schedule = Schedule.parse(value);
             case "--threads" -> threads = (int) number(option, value, 1, 1024);
-            case "--fault-budget" -> budget = budget.withFaults((int) number(option, value, 0, 9));
-            case "--fault-seconds" -> budget = budget.withFaultInstants((int) number(option, value, 0, 100));
-            case "--losses" -> budget = budget.withLosses((int) number(option, value, 0, 9));
-            case "--seconds" -> budget = budget.withInstants((int) number(option, value, 1, 1000));
             case "--scenarios" -> scenarios = Path.of(value);
             case "--out" -> out = Path.of(value);
             default -> throw new IllegalArgumentException("\"" + option + "\" is unknown\n" + USAGE);

@@ -13,7 +13,6 @@ import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.movement.MoveWay;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.settings.LeaseProfile;
-import io.holdfast.simulator.explore.SmallCluster;
 import io.holdfast.testkit.contract.Capability;
 import io.holdfast.testkit.contract.HostContract;
 import io.holdfast.testkit.contract.Hosts;

@@ -6,7 +6,6 @@ import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.settings.LeaseProfile;
-import io.holdfast.simulator.explore.SmallCluster;
 import io.holdfast.simulator.invariant.AtMostOneWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.holdfast.simulator.explore;
+package io.holdfast.simulator.world;
 
 import io.holdfast.core.StoredState;
 import io.holdfast.core.inventory.ClusterSettings;
@@ -8,23 +8,18 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.settings.LeaseProfile;
-import io.holdfast.simulator.world.Inventory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A cluster for exhaustive search: all hosts with a BMC, one datastore, every VM with one disk. */
-public final class SmallCluster {
+/** A cluster for tests: all hosts with a BMC, one datastore, every VM with one disk. */
+final class SmallCluster {
     private SmallCluster() {}
 
-    public static HostId host(int index) {
+    static HostId host(int index) {
         return new HostId("host" + (index + 1));
     }
 
-    public static int index(HostId host) {
-        return Integer.parseInt(host.value().substring("host".length())) - 1;
-    }
-
-    public static StoredState stored(int hosts, int vms) {
+    static StoredState stored(int hosts, int vms) {
         List<Datastore> datastores = Inventory.datastores(1);
         List<Host> hostList = new ArrayList<>();
         for (int index = 0; index < hosts; index++) {
