@@ -44,11 +44,10 @@ touched_modules() {
   ! grep -qE "^(console/|$API_DOCUMENT)" <<<"$1" || echo console
 }
 
-# touched_stories FILES [STORIES]: those that guard one of these files, or whose own test is among them. Where lines "/"
-# divide the files into commits, the stories of an earlier line come first.
+# touched_stories FILES: those that guard one of these files, or whose own test is among them.
 touched_stories() {
   local name
-  for name in ${2:-$(all_stories)}; do echo "$name ${STORY_GUARDS[$name]} ${STORY_COMMAND[$name]}"; done | awk '
+  for name in $(all_stories); do echo "$name ${STORY_GUARDS[$name]} ${STORY_COMMAND[$name]}"; done | awk '
     NR == FNR {
       names[++stories] = $1
       if ($2 != "-") for (i = split($2, parts, ","); i > 0; i--) guards[parts[i]] = guards[parts[i]] " " $1
@@ -58,17 +57,11 @@ touched_stories() {
       }
       next
     }
-    function flush(  i) {
-      for (i = 1; i <= stories; i++) if (index(hit " ", " " names[i] " ") && !said[i]++) print names[i]
-      hit = ""
-    }
-    $0 == "/" { flush(); next }
-    seen[$0]++ { next }
     { for (guard in guards) if (index($0, guard)) hit = hit guards[guard] }
     /^[a-z]+\/src\/test\/java\/.*Test\.java$/ {
       i = split($0, parts, "[/.]")
       class = parts[1] "/" parts[i - 1]
       hit = hit tests[class] (class in whole ? "" : tests[parts[1] "/*"])
     }
-    END { flush() }' - <(echo "$1")
+    END { for (i = 1; i <= stories; i++) if (index(hit " ", " " names[i] " ")) print names[i] }' - <(echo "$1")
 }

@@ -270,7 +270,7 @@ Holdfast: virtual machines that survive any single failure and never have two wr
 
 A JDK 25 is looked for in JAVA_HOME, on the PATH and in /usr/lib/jvm. Missing Debian packages are named, then installed
 (root). Nothing else is written outside this folder (but by install) than Maven's and npm's own caches, those packages,
-and ~/.cache/holdfast, where tests keep CI's bookmark and the packages of former releases.
+and ~/.cache/holdfast, where tests keep what has passed of the release suite, and the packages of former releases.
 Documentation: README.md, docs/guides/installing.md, docs/guides/daily-work.md
 HELP
 }

@@ -124,6 +124,8 @@ verdict() {
 # stage_passed NAME
 stage_passed() { awk -v name="$1" '$1 == name { good = $3 + $4 == 0 } END { exit !good }' "$RESULTS"; }
 
+all_stages_passed() { awk '$3 + $4 > 0 { exit 1 }' "$RESULTS"; }
+
 # The last line is "N passed, N failed". No test is skipped silently: a skipped one counts as failed. Returns 0 if all passed.
 print_summary() {
   local name passed failed skipped seconds stall all_passed=0 all_failed=0

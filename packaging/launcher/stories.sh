@@ -14,12 +14,12 @@ read_stories() { parse_stories <"$STORY_LIST"; }
 
 parse_stories() {
   local name seconds guards command section=''
-  SECTION=([each]='' [rotation]='' [all]='') STORY_SECONDS=() STORY_GUARDS=() STORY_COMMAND=()
+  SECTION=([gate]='' [release]='') STORY_SECONDS=() STORY_GUARDS=() STORY_COMMAND=()
   # shellcheck disable=SC2162 # a backslash continues a line
   while read name seconds guards command; do
     case $name in
       '' | '#'*) continue ;;
-      '[each]' | '[rotation]' | '[all]') section=${name//[][]/} && continue ;;
+      '[gate]' | '[release]') section=${name//[][]/} && continue ;;
     esac
     if [ -z "$section" ] || [[ ! $seconds =~ ^[1-9][0-9]*$ ]] || [ -z "$command" ] || [ -n "${STORY_COMMAND[$name]:-}" ]; then
       fail "$EXIT_FAILED" "$STORY_LIST: the line of '$name' is wrong." \
@@ -31,7 +31,18 @@ parse_stories() {
   done < <(tr -s ' ' | sed 's/^ //')
 }
 
-all_stories() { echo "${SECTION[each]}${SECTION[rotation]}${SECTION[all]}"; }
+all_stories() { echo "${SECTION[gate]}${SECTION[release]}"; }
+
+# print_stories NAMES
+print_stories() {
+  local name sum=0
+  printf '%-22s %7s  %s\n' STORY SECONDS COMMAND
+  for name in $1; do
+    printf '%-22s %7s  %.90s\n' "$name" "${STORY_SECONDS[$name]}" "${STORY_COMMAND[$name]}"
+    sum=$((sum + STORY_SECONDS[$name]))
+  done
+  printf '\nTogether: %s\n' "$(elapsed "$sum")"
+}
 
 # story_selectors [NAME]: the JUnit tests of this story, or of all, one selector a line.
 story_selectors() {

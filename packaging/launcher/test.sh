@@ -9,12 +9,10 @@
 . "$LAUNCHER/quick.sh"
 # shellcheck source=packaging/launcher/stories.sh
 . "$LAUNCHER/stories.sh"
-# shellcheck source=packaging/launcher/rotation.sh
-. "$LAUNCHER/rotation.sh"
-# shellcheck source=packaging/launcher/landings.sh
-. "$LAUNCHER/landings.sh"
-# shellcheck source=packaging/launcher/ci.sh
-. "$LAUNCHER/ci.sh"
+# shellcheck source=packaging/launcher/gate.sh
+. "$LAUNCHER/gate.sh"
+# shellcheck source=packaging/launcher/release.sh
+. "$LAUNCHER/release.sh"
 # shellcheck source=packaging/launcher/changed.sh
 . "$LAUNCHER/changed.sh"
 
@@ -23,9 +21,9 @@ test_usage() {
 ./holdfast test                     the quick run: core, manager with played hosts, command line, console, seeds
 ./holdfast test NAME...             a story, a module, a class, or Class#method; MODULE/Class where two have one name
 ./holdfast test --changed [COMMIT]  the modules and stories that your change touches
-./holdfast test --all               the quick run and every story; takes hours
+./holdfast test --all               the release suite: the quick run and every story; takes hours, and goes on where it was stopped
 ./holdfast test --plan              shows what CI will run; with other options, what they would run
-./holdfast test --ci                goes on after the quick run as CI does: real parts, then stories in rotation
+./holdfast test --ci                goes on after the quick run as CI does, with the stories of the gate
   --lint          adds linters and type checks, as --changed, --all and HOLDFAST_LINT=1 do
   --only MODULE   this module's tests and those of the modules it needs; "console" for the web console
   --fast          leaves out the stories that need a lab
@@ -72,12 +70,20 @@ command_test() {
   esac
   modules=$(in_order "$ALL_MODULES console" "$modules") stories=$(in_order "$(all_stories)" "$stories")
   [ -z "$fast" ] || stories=$(without_labs "$stories")
-  if [ -z "$plan" ]; then
+  if [ "$size" = all ]; then
+    open_suite
+    stories=$(not_passed "$stories")
+    [ -n "$(not_passed "$QUICK_RUN")" ] || modules=''
+  fi
+  if [ "$size" = all ] && [ -z "$modules$stories" ]; then
+    suite_note
+  elif [ -z "$plan" ]; then
     run_tests
   elif [ "$size" = ci ] || [ "$size$only$fast" = quick ]; then
-    print_plan
+    print_gate
   else
     printf 'Quick tests of: %s\nClasses: %s\nStories: %s\n' "${modules:--}" "${classes:--}" "${stories:--}"
+    [ "$size" != all ] || suite_note
   fi
 }
 
@@ -102,7 +108,7 @@ without_labs() {
 }
 
 choose_modules() {
-  local among=${SECTION[each]}
+  local among=${SECTION[gate]}
   [ "$size" = quick ] || among=$(all_stories)
   case $only in
     '') modules="$ALL_MODULES console" ;;
@@ -147,7 +153,7 @@ choose_name() {
 }
 
 run_tests() {
-  local class name real=$stories note=()
+  local class name began real=$stories note=()
   exec </dev/null
   for class in $classes; do real+=$(story_of "$class"); done
   if [ "$(id -u)" -ne 0 ] && { [ -n "$real" ] || [ "$size" = ci ]; }; then
@@ -158,24 +164,31 @@ run_tests() {
   require_jdk
   require_maven
   if [ "$size" = ci ]; then
-    run_real_parts
-    print_summary "$CI_NOTE" "$(seed_note)"
+    run_gate
+    print_summary "$(seed_note)"
     return
   fi
   begin_run
   # A CI that is stopped from outside prints no summary.
+  # shellcheck disable=SC2034 # stages.sh reads it
   [ -z "${CI:-}" ] || [ "$size" != quick ] || LAST_SECOND=$CI_LAST_SECOND
   # shellcheck disable=SC2046,SC2086 # one word per module is meant
   if [ -n "$real" ]; then build_stage $ALL_MODULES; else build_stage testkit ${modules/console/} $(cut -d/ -f1 <<<"${classes// /$'\n'}"); fi
   # shellcheck disable=SC2086
   if quick_run $modules; then
+    if [ -z "$only" ] && [ -n "$modules" ] && all_stages_passed; then note_passed "$QUICK_RUN" "$(run_seconds)"; fi
     [ -z "$real" ] || prepare_stories
     for class in $classes; do run_class "$class"; done
-    for name in $stories; do run_story "$name"; done
+    for name in $stories; do
+      began=$SECONDS
+      run_story "$name"
+      if stage_passed "$name"; then note_passed "$name" $((SECONDS - began)); fi
+    done
   fi
   [ "$size$only" != quick ] || note=('Tests on real parts were not run. ./holdfast test --plan shows those of CI.')
   linting || note+=('Linters and type checks were not run. --lint adds them.')
   [ -z "$real" ] || note+=("$(seed_note)")
+  [ "$size" != all ] || note+=("$(suite_note)")
   print_summary "${note[@]}"
 }
 
@@ -188,14 +201,4 @@ run_class() {
   else
     stage "${name//[#*]/.}" "$QUICK_STAGE_LIMIT" junit "$1"
   fi
-}
-
-# The minutes count from the beginning of the quick run, and the summary covers both.
-run_real_parts() {
-  if [ ! -s "$RESULTS" ] || ! stage_passed build || [ "$(run_seconds)" -gt "$CI_PLANNED_SECONDS" ] || [ "$(run_seconds)" -lt 0 ]; then
-    fail "$EXIT_FAILED" "--ci goes on after a quick run, and none has just been built here." "Run .ci/run, which does both."
-  fi
-  LAST_SECOND=$CI_LAST_SECOND
-  stage preparation "$QUICK_STAGE_LIMIT" shown_check prepare_stories
-  run_due_stories
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,43 +20,35 @@ class TestCommandTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private static final String STORIES = """
-            [each]
-            always  1680  core/src  lab always
-            [rotation]
-            one      600  a.txt  lab one
-            two      600  b.txt  lab two
-            three    600  c.txt  lab three
-            four     600  d.txt  lab four
-            five     600  e.txt  lab five
-            long    1500  f.txt  lab long
+            [gate]
+            always  60  core/src  lab always
+            [release]
+            one     60  a.txt  lab one
+            two     60  b.txt  lab two
             """;
 
     /**
-     * A repository whose first landing has had one, two and three. The rotation has 1,800 s, on a clock of the test.
-     * {@code change} commits files, and {@code ci} prints what it has taken of the rotation.
+     * A repository of its own, in which nothing is built. {@code suite} runs the release suite, and prints what has
+     * run. The story {@code $FAILS} fails, and {@code $EDITS} changes a file.
      */
     private static final String PLAYED = """
-            QUICK_SECONDS=720 PREPARATION_SECONDS=0 PLANNED_PACE=100 LANDING_COMMITS=1 now=1600000000
-            HOLDFAST_HOME=$TOOLS/clone STORY_LIST=$TOOLS/clone/.ci/stories.txt
-            run_seconds() { awk -v sum=720 '{ sum += $5 } END { print sum }' "$RESULTS"; }
-            run_story() {
+            HOLDFAST_HOME=$TOOLS/clone
+            for unneeded in require_jdk require_maven refuse_installed_modules build_stage prepare_stories; do
+              eval "$unneeded() { :; }"
+            done
+            id() { echo 0; }
+            result() {
               local bad=0; [ "$1" != "${FAILS:-}" ] || bad=1
-              echo "$1 $((1 - bad)) $bad 0 $((STORY_SECONDS[$1] * ${SLOW:-100} / 100)) 0" >>"$RESULTS"
+              echo "$1 $((1 - bad)) $bad 0 1 0" >>"$RESULTS"
             }
+            quick_run() { [ $# -eq 0 ] || result quick; }
+            run_story() { result "$1"; [ "$1" != "${EDITS:-}" ] || echo more >>a.txt; }
             change() {
-              for file; do echo more >>"$file.txt"; done
-              git add -A; now=$((now + 60))
-              GIT_COMMITTER_DATE="$now +0000" git -c user.name=t -c user.email=t@localhost -c commit.gpgsign=false \
-                commit -q --allow-empty -m "change $*" -m "${BODY:-}"
+              echo more >>a.txt; git add -A
+              git -c user.name=t -c user.email=t@localhost -c commit.gpgsign=false commit -q -m change
             }
-            pause() { now=$((now + 3600)); }
-            ci() {
-              : >"$RESULTS"; read_stories; run_due_stories; pause
-              [ "${MACHINE:-}" != new ] || rm "$ROTATION_FILE"
-              tail -n +2 "$RESULTS" | cut -d' ' -f1 | xargs
-            }
-            mkdir -p "$HOLDFAST_HOME/.ci"; cd "$HOLDFAST_HOME"; git init -q; cp ../stories.txt .ci
-            change; ci >/dev/null
+            suite() { : >"$RESULTS"; (command_test --all) >"$TOOLS/said" || true; cut -d' ' -f1 "$RESULTS" | xargs; }
+            mkdir "$HOLDFAST_HOME"; cd "$HOLDFAST_HOME"; git init -q; change
             """;
 
     @TempDir
@@ -68,93 +61,34 @@ class TestCommandTest {
         Files.writeString(folder.resolve("stories.txt"), STORIES);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"same", "new"})
-    void aRunTakesTheStoriesThatHaveWaitedLongestAndStillFit(String machine) throws Exception {
-        assertThat(played(machine, "for _ in 1 2 3; do change; ci; done"))
-                .containsExactly("four five one", "long", "two three four");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"same", "new"})
-    void whatAnyCommitOfTheLandingTouchesComesFirst(String machine) throws Exception {
-        assertThat(played(machine, "change b; change c; change; ci")).containsExactly("three two four");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"same", "new"})
-    void aTouchedStoryThatDidNotFitIsNotForgotten(String machine) throws Exception {
-        assertThat(played(machine, "change a b c; ci; change; ci")).containsExactly("one two four", "three five one");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"same", "new"})
-    void storiesThatEachLandingTouchesStarveNoOther(String machine) throws Exception {
-        assertThat(played(machine, "for _ in 1 2 3 4; do change a b c; ci; done"))
-                .containsExactly("one two four", "three one five", "two three four", "long");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"same", "new"})
-    void aNewStoryHasWaitedLongestAndARemovedOneIsForgotten(String machine) throws Exception {
-        assertThat(played(machine, "sed -i /^four/d .ci/*; echo 'six 600 - lab six' >>.ci/*; change; ci"))
-                .containsExactly("six five one");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"same", "new"})
-    void thePlanShowsWhatCiTakesAndWhy(String machine) throws Exception {
-        assertThat(played(machine, "change c; choose_seed; print_plan | awk '$5 ~ /^lab$/ { print $1, $4 }'; ci"))
-                .containsExactly("always always", "three touched", "four waited", "five waited", "three four five");
+    @Test
+    void theGateRunsItsOwnStoriesWhateverHasChanged() throws Exception {
+        assertThat(played("change; stage() { :; }; result build; run_gate; cut -d' ' -f1 \"$RESULTS\""))
+                .containsExactly("build", "always");
     }
 
     @Test
-    void aPauseOfTheAuthorDoesNotHideTheCommitsBeforeIt() throws Exception {
-        assertThat(played("new", "LANDING_COMMITS=3; change c; pause; change; change; ci"))
-                .containsExactly("three four five");
+    void theReleaseSuiteGoesOnWithWhatHasNotPassed() throws Exception {
+        List<String> said = played("FAILS=one suite; grep Left ../said; suite; suite; cat ../said");
+
+        assertThat(said.get(0)).isEqualTo("quick always one two");
+        assertThat(said.get(1)).contains("3 of 4 parts have passed").endsWith("Left: one");
+        assertThat(said.subList(2, 4)).containsExactly("one", "");
+        assertThat(said.get(4)).startsWith("The whole release suite has passed");
     }
 
     @Test
-    void aTrailerNamesTheBaseExactly() throws Exception {
-        assertThat(played(
-                        "new",
-                        "last=$(git rev-parse --short HEAD); change c; pause; BODY=CI-Base:$last change; change; ci"))
-                .containsExactly("three four five");
-    }
-
-    @Test
-    void aMachineThatHasRunCiNeedsNoEstimate() throws Exception {
-        assertThat(played("same", "change c; pause; change; ci")).containsExactly("three four five");
-    }
-
-    @Test
-    void theQueueOfAFormerReleaseIsReplaced() throws Exception {
-        assertThat(played("same", "echo long >\"$ROTATION_FILE\"; change c; ci"))
-                .containsExactly("three four five");
-    }
-
-    @Test
-    void aStoryThatHasFailedIsTheFirstOfTheNextRun() throws Exception {
-        assertThat(played("same", "FAILS=five ci; change c; ci")).containsExactly("four five one", "five three two");
-    }
-
-    @Test
-    void aMachineFarBehindThePlanNamesWhatItLeavesOut() throws Exception {
-        assertThat(played("same", "change b c; SLOW=150 ci; echo $CI_NOTE"))
+    void aResultCountsOnlyForTheCodeThatItWasMadeWith() throws Exception {
+        assertThat(
+                        played(
+                                "EDITS=one suite; suite; git checkout -q a.txt; suite; touch new.txt; FAILS=quick suite; suite"))
                 .containsExactly(
-                        "two",
-                        "WARNING: no time was left for three four. Run these by name. Touched, and still due: three.");
-    }
-
-    @Test
-    void onlyAMachineFarAheadOfThePlanGoesOn() throws Exception {
-        assertThat(played("new", "change; SLOW=80 ci; SLOW=70 ci"))
-                .containsExactly("four five one", "four five one two three");
+                        "quick always one two", "quick always one two", "one two", "quick always one two", "quick");
     }
 
     @Test
     void theSeedFollowsFromTheCommitUnlessItIsGiven() throws Exception {
-        List<String> seeds = played("same", """
+        List<String> seeds = played("""
                 seed() (choose_seed; printenv HOLDFAST_SEED)
                 seed; seed; change; seed; HOLDFAST_SEED=7 seed; HOLDFAST_SEED=x seed
                 """);
@@ -192,7 +126,7 @@ class TestCommandTest {
     @Test
     void aChangedTestTouchesEachStoryThatRunsIt() throws Exception {
         Files.writeString(folder.resolve("stories.txt"), """
-                [rotation]
+                [release]
                 rest   9  -  junit agent *
                 whole  9  -  junit-on-host agent ATest
                 twin   9  -  junit agent ATest
@@ -264,7 +198,7 @@ class TestCommandTest {
     @Test
     void eachTestRunsInOnePlace() throws Exception {
         Files.writeString(folder.resolve("stories.txt"), """
-                [each]
+                [gate]
                 slow  9  -  junit replay RecordFileTest
                 part  9  -  junit protocol SavedTextTest#long*
                 """);
@@ -308,37 +242,17 @@ class TestCommandTest {
     void theOptionsOfFormerReleasesStillChoose() throws Exception {
         assertThat(holdfast("--plan", "--only", "agent").said())
                 .contains("Quick tests of: testkit protocol agent\n", "Stories: agent");
-        assertThat(holdfast("--plan", "--all", "--fast").said())
+        assertThat(holdfast("--plan", "--all", "--fast").said().lines().filter(line -> line.startsWith("Stories:")))
+                .singleElement(InstanceOfAssertFactories.STRING)
                 .contains(" opentofu ")
                 .doesNotContain("policy-table");
     }
 
     @Test
-    void eachRunOfCiHasOnlyTheMainPromiseTheAgentOnDebian13AndASliceOfPairs() throws Exception {
-        assertThat(withTheRealList("echo ${SECTION[each]}; echo \"${STORY_COMMAND[agent]}\""))
-                .isEqualTo("policy-table hosts agent pair pairs\njunit-on-host agent *");
-    }
-
-    @Test
-    void theRotationHasTwentyMinutesOnSlowCoresAndEachStoryFitsIntoThem() throws Exception {
-        int room = Integer.parseInt(withTheRealList("rotation_seconds"));
-
-        assertThat(room).isGreaterThanOrEqualTo(20 * 60);
-        assertThat(withTheRealList("printf '%s\\n' ${STORY_SECONDS[@]}").lines().map(Integer::valueOf))
-                .allMatch(seconds -> seconds <= room);
-    }
-
-    @Test
-    void theWholeRotationFitsIntoTwentySevenTurnsOnSlowCores() throws Exception {
-        String turns = withTheRealList("""
-                note_changes ''; left=$QUEUE
-                for ((turns = 0; ${#left} > 0 && turns < 99; turns++)); do
-                  choose_turn; note_results "$TURN" ''; left=$(except "$left" "$TURN")
-                done
-                echo $turns
-                """);
-
-        assertThat(Integer.parseInt(turns)).as("make stories faster").isLessThanOrEqualTo(27);
+    void theGateHasTheMainJobOnEachStorageWithPairSiteUpgradeAndBrowser() throws Exception {
+        assertThat(holdfast("--plan").said().lines().map(line -> line.split(" ", 2)[0]))
+                .contains("main-ceph", "main-nfs", "san-lock-out", "pair", "switch-over", "upgrade", "buttons")
+                .doesNotContain("opentofu");
     }
 
     @ParameterizedTest
@@ -354,12 +268,8 @@ class TestCommandTest {
                 .said();
     }
 
-    /** @param machine "new": each run of CI has another one */
-    private List<String> played(String machine, String script) throws Exception {
-        return launcher("MACHINE=" + machine + "\n" + PLAYED + script)
-                .said()
-                .lines()
-                .toList();
+    private List<String> played(String script) throws Exception {
+        return launcher(PLAYED + script).said().lines().toList();
     }
 
     private Result launcher(String script) throws Exception {

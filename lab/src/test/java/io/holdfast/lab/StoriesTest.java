@@ -21,7 +21,10 @@ import picocli.CommandLine.Model.OptionSpec;
 final class StoriesTest {
     private static final Path HOME = Path.of("..").toAbsolutePath().normalize();
 
-    /** These guard no promise: they serve a person, only measure, or need a file or hours that CI does not have. */
+    /**
+     * These guard no promise: they serve a person, only measure, or need a file or hours that the release suite does
+     * not have.
+     */
     private static final Set<String> NO_STORIES = Set.of(
             "up",
             "fault",
@@ -40,10 +43,8 @@ final class StoriesTest {
 
     private record Story(String name, String guards, List<String> command) {}
 
-    /** Those that CI runs. */
     private static List<Story> stories() throws IOException {
-        String list = Files.readString(HOME.resolve(".ci/stories.txt"));
-        return list.substring(0, list.indexOf("\n[all]"))
+        return Files.readString(HOME.resolve(".ci/stories.txt"))
                 .replace("\\\n", "")
                 .lines()
                 .filter(line -> line.matches("[a-z].*"))
