@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.cli.RecordedServer;
 import io.holdfast.cli.Run;
+import io.holdfast.protocol.disk.SparseCoding;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -21,10 +24,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Root's commands take the socket where a manager listens on it, and the port otherwise. */
 class RootSocketTest {
@@ -99,6 +105,48 @@ class RootSocketTest {
         assertThat(events).as("without waiting for the next chunk").containsExactly("a");
         assertThat(stream.get()).contains("Last-Event-ID: 7");
         assertThat(upload.get() + download.get() + stream.get()).doesNotContain("Authorization");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLargeUploadLeavesItsZerosOut(boolean bySocket) throws Exception {
+        byte[] disk = new byte[20_000_001];
+        disk[0] = 1;
+        disk[disk.length - 1] = 2;
+        CompletableFuture<byte[]> body = new CompletableFuture<>();
+        port.http().createContext("/api/v1/disk", exchange -> {
+            body.complete(exchange.getRequestBody().readAllBytes());
+            byte[] length =
+                    exchange.getRequestHeaders().getFirst("Decoded-Length").getBytes(StandardCharsets.US_ASCII);
+            exchange.sendResponseHeaders(200, length.length);
+            exchange.getResponseBody().write(length);
+            exchange.close();
+        });
+        if (bySocket) {
+            Thread.ofPlatform().daemon().start(new FutureTask<>(this::relayToPort));
+        } else {
+            listener.close();
+        }
+
+        assertThat(api.upload("/disk", new ByteArrayInputStream(disk), disk.length))
+                .isEqualTo("20000001");
+
+        assertThat(body.get()).hasSizeLessThan(100_000);
+        assertThat(SparseCoding.decode(new ByteArrayInputStream(body.get()), disk.length)
+                        .readAllBytes())
+                .isEqualTo(disk);
+    }
+
+    /** Lets a real HTTP server read what comes over the socket. */
+    private long relayToPort() throws IOException {
+        try (SocketChannel client = listener.accept();
+                Socket server = new Socket(address.getHost(), address.getPort())) {
+            Thread.ofPlatform()
+                    .daemon()
+                    .start(new FutureTask<>(
+                            () -> server.getInputStream().transferTo(Channels.newOutputStream(client))));
+            return Channels.newInputStream(client).transferTo(server.getOutputStream());
+        }
     }
 
     @Test

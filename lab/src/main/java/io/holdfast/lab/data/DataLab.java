@@ -26,8 +26,10 @@ final class DataLab {
     private final Session session;
     private final ManagerNode manager;
     private final Path folder;
+    private final boolean ceph;
 
     DataLab(boolean ceph, Terminal terminal) throws IOException {
+        this.ceph = ceph;
         session = Session.bare(new LabOptions(1, 1, false, "standard").forPeople(), terminal);
         manager = (ManagerNode) lab().manager();
         manager.heap(MANAGER_HEAP_MEBIBYTES);
@@ -47,6 +49,10 @@ final class DataLab {
                 return ceph ? "Ceph" : "a directory on this machine's disk";
             });
         }
+    }
+
+    boolean onCeph() {
+        return ceph;
     }
 
     Lab lab() {

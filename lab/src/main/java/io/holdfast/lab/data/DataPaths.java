@@ -18,7 +18,16 @@ import java.util.stream.IntStream;
 /** Times each way that moves a disk, checks what has arrived, and removes it again. */
 final class DataPaths {
     static final List<String> NAMES = List.of(
-            "upload", "upload-raw", "download", "import", "export", "backup", "restore", "incremental", "deploy");
+            "upload",
+            "upload-raw",
+            "download",
+            "import",
+            "export",
+            "backup",
+            "restore",
+            "unchanged",
+            "incremental",
+            "deploy");
     private static final String VM = "original";
     private static final int DEPLOYED = 10;
     private static final int BLOCK = 64 << 10;
@@ -69,6 +78,7 @@ final class DataPaths {
             case "export" -> export();
             case "backup" -> new Times(backUpInFull(), resticBackup());
             case "restore" -> restore();
+            case "unchanged" -> unchanged();
             case "incremental" -> incremental();
             case "deploy" -> deploy();
             default -> throw new LabException("there is no path " + name);
@@ -188,11 +198,28 @@ final class DataPaths {
         return millis(() -> lab.runOnHost(RESTIC + "backup disk.qcow2"));
     }
 
-    private Times restore() {
+    private void backUpOnce() {
         if (repositories == 0) {
             backUpInFull();
             resticBackup();
         }
+    }
+
+    /** A further backup of a VM that has stayed off. */
+    private Times unchanged() {
+        backUpOnce();
+        long millis = backUp();
+        long read = lab.api()
+                .items("/backup-repositories/" + repository() + "/backups")
+                .getFirst()
+                .path("readBytes")
+                .asLong();
+        LabException.require(lab.onCeph() || read == 0, "the backup of an unchanged file has read " + read + " bytes");
+        return new Times(millis, millis(() -> lab.runOnHost(RESTIC + "backup disk.qcow2")));
+    }
+
+    private Times restore() {
+        backUpOnce();
         long millis = millis(() -> {
             lab.run("holdfast vm-backup restore " + VM + " --name restored --repository " + repository());
             await(() -> lab.api().items("/volumes").stream()
