@@ -2,6 +2,7 @@ import { Modal } from "antd";
 import { useState } from "react";
 import { useWords } from "../common/Words";
 import type { OpenDialog } from "./opened";
+import { perform } from "./perform";
 import { useOutcome } from "./useOutcome";
 
 /** Asks before an action runs, and names its consequences. */
@@ -14,7 +15,7 @@ export default function Question({ action, things, onClose }: OpenDialog & { onC
   const { title, consequences } = ask(things, words);
   const agree = () => {
     setBusy(true);
-    void outcome.each(action.label(words), things, run).finally(onClose);
+    void perform(outcome, action, things, action.label(words)).finally(onClose);
   };
   return (
     <Modal

@@ -35,6 +35,8 @@ export interface Action<T> {
   whyNotUnasked?: (thing: T, words: Words) => string | null;
   /** An action has one of `run`, `link` and `Dialog`. `run` is called for each thing, and its outcome is shown. */
   run?: (thing: T) => Promise<unknown>;
+  /** For a selection whose order matters: gives that order, and what takes the place of `run`. */
+  prepare?: () => Promise<{ order: (thing: T) => number; run: (thing: T) => Promise<unknown> }>;
   /** The question before `run`. */
   ask?: (things: readonly T[], words: Words) => { title: string; consequences: ReactNode };
   link?: (thing: T) => string;

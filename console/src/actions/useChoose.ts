@@ -2,6 +2,7 @@ import { useRouter } from "@tanstack/react-router";
 import { useWords } from "../common/Words";
 import type { Offer, Thing } from "./action";
 import { showDialog } from "./opened";
+import { perform } from "./perform";
 import { useOutcome } from "./useOutcome";
 
 /** What happens when a person chooses an action. */
@@ -14,6 +15,6 @@ export function useChoose() {
     if (!first) return;
     if (action.link) router.history.push(action.link(first));
     else if (action.Dialog || action.ask) showDialog(action, things);
-    else if (action.run) await outcome.each(action.label(words), things, action.run);
+    else await perform(outcome, action, things, action.label(words));
   };
 }

@@ -63,7 +63,7 @@ const underWay = new Map<string, Promise<unknown>>();
 const mostLooks = 600;
 
 /** A VM works on one snapshot at a time, and refuses a second. So each deletion waits for the one before. */
-function inTurn(vm: string, snapshot: string) {
+export function inTurn(vm: string, snapshot: string) {
   const former = underWay.get(vm);
   const deletion = (former?.then(() => untilIdle(vm)) ?? Promise.resolve()).then(async () =>
     succeed("snapshot", await client.DELETE("/vms/{vm}/snapshots/{snapshot}", { params: { path: { vm, snapshot } } })),

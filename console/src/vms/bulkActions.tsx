@@ -1,8 +1,18 @@
-import { OrderedListOutlined, TagsOutlined } from "@ant-design/icons";
+import { DeleteOutlined, OrderedListOutlined, TagsOutlined } from "@ant-design/icons";
 import { lazy } from "react";
 import type { Action } from "../actions";
 import type { Vm } from "../model/types";
-import { mayChange } from "./rights";
+import { mayChange, mayUse } from "./rights";
+
+export const deleteSnapshots: Action<Vm> = {
+  key: "deleteSnapshots",
+  label: (words) => words.t("list.deleteNamedSnapshots"),
+  icon: <DeleteOutlined />,
+  group: "keep",
+  isForMany: true,
+  isShown: mayUse,
+  Dialog: lazy(async () => ({ default: (await import("./DeleteSnapshotsDialog")).DeleteSnapshotsDialog })),
+};
 
 /** Settings that people give to many VMs at once. */
 export const bulkActions: Action<Vm>[] = [

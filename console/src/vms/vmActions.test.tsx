@@ -4,10 +4,12 @@ import { identityIs } from "../access/identity";
 import { ActionBar, ActionMenu } from "../actions";
 import { adaptVm } from "../api/adapt";
 import type { Schemas } from "../api/client";
+import { managerAnswers, press } from "../testing/manager";
 import { show } from "../testing/render";
 import { apiVm } from "../testing/samples";
 import "../actions/OpenedMenu";
 import "../actions/Question";
+import { DeleteSnapshotsDialog } from "./DeleteSnapshotsDialog";
 import { ExportDialog } from "./ExportDialog";
 import { MoveDialog } from "./MoveDialog";
 import { RestartDialog } from "./RestartDialog";
@@ -36,6 +38,36 @@ it.each([
   expect(sent).toEqual([]);
   fireEvent.click(screen.getAllByText(button).at(-1) as HTMLElement);
   await waitFor(() => expect(sent).toEqual([body]));
+});
+
+it("a selection shuts down in the reverse of its start order, as one sequence", async () => {
+  const db = adaptVm(apiVm("db", "host1"));
+  const items = [db, web1].map(({ id }, step) => ({ id, step }));
+  const writes = managerAnswers({ "GET /start-order": { items } });
+  signIn("operator");
+  await show(<ActionBar actions={asButtons} things={[db, web1]} />);
+  fireEvent.click(screen.getByText("Shut down"));
+  await screen.findByText(/reverse of their start order/);
+  await press("Shut down");
+  await waitFor(() =>
+    expect(writes.map(([call]) => call)).toEqual([web1, db].map(({ id }) => `POST /vms/${id}/actions/stop`)),
+  );
+  expect(writes[0]?.[1]).toEqual({ force: false, kill: false, sequence: expect.any(String) });
+  expect(writes[1]?.[1]).toEqual(writes[0]?.[1]);
+});
+
+it("one dialog deletes the snapshots of one name, and only those of the selection", async () => {
+  const db = adaptVm(apiVm("db", "host1"));
+  const listed = (vm: string, name: string) => ({ vm: { id: vm, name: vm }, snapshot: { id: `${vm}-${name}`, name } });
+  const items = [listed(db.id, "patch"), listed(db.id, "keep"), listed(web1.id, "patch"), listed("other", "patch")];
+  const writes = managerAnswers({ "GET /snapshots": { items } });
+  await show(<DeleteSnapshotsDialog things={[db, web1]} onClose={() => {}} />);
+  fireEvent.mouseDown(await screen.findByRole("combobox"));
+  fireEvent.click(await screen.findByText("patch (virtual machines: 2)"));
+  fireEvent.submit(document.querySelector("form") as HTMLFormElement);
+  await waitFor(() =>
+    expect(writes.map(([call]) => call)).toEqual([db, web1].map(({ id }) => `DELETE /vms/${id}/snapshots/${id}-patch`)),
+  );
 });
 
 it("a restart cuts the power only when the person ticks that", async () => {
@@ -67,6 +99,7 @@ it("a role on a tag offers power, screen and snapshots, and nothing else", async
     "screen",
     "serial",
     "snapshot",
+    "deleteSnapshots",
   ]);
 });
 

@@ -28,10 +28,11 @@ import type { Words } from "../common/Words";
 import { moveToFolder } from "../folders/moveToFolder";
 import { i18next } from "../i18n";
 import type { Vm } from "../model/types";
-import { bulkActions } from "./bulkActions";
+import { bulkActions, deleteSnapshots } from "./bulkActions";
 import { MemoryPause } from "./MemoryPause";
 import { warned } from "./reserveWarning";
 import { mayChange, mayPlace, mayUse } from "./rights";
+import { inStartOrder } from "./startOrder";
 
 const namesShown = 10;
 
@@ -57,6 +58,7 @@ const asks =
       consequences: (
         <>
           <p>{words.t(`${texts}.${key}Means`)}</p>
+          {vms.length > 1 && key === "shutDown" ? <p>{words.t("list.shutDownOrder")}</p> : null}
           {vms.length > 1 ? <p className="muted">{names.join(", ") + (vms.length > namesShown ? " …" : "")}</p> : null}
         </>
       ),
@@ -67,7 +69,7 @@ export async function start({ id: vm }: { id: string }) {
   return warned(unwrap("start", await client.POST("/vms/{vm}/actions/start", { params: { path: { vm } } })));
 }
 
-async function stop(vm: Vm, body: { force: true } | { force: false; kill: false }) {
+async function stop(vm: Vm, body: { force: true } | { force: false; kill: false; sequence?: string }) {
   return unwrap("stop", await client.POST("/vms/{vm}/actions/stop", { ...at(vm), body }));
 }
 
@@ -90,6 +92,7 @@ export const powerActions: Action<Vm>[] = [
     // A start also takes back a shutdown that the guest has ignored.
     whyNot: needs((vm) => !vm.isWanted, "isOn"),
     run: start,
+    prepare: () => inStartOrder(false, start),
   },
   {
     ...named("resume", "suspend"),
@@ -100,6 +103,7 @@ export const powerActions: Action<Vm>[] = [
     isForMany: true,
     isShown: (vm) => mayUse(vm) && !!vm.isSuspended,
     run: start,
+    prepare: () => inStartOrder(false, start),
   },
   {
     key: "startOn",
@@ -134,6 +138,10 @@ export const powerActions: Action<Vm>[] = [
     whyNot: needs((vm) => !isOff(vm) || vm.isWanted, "isOff"),
     ask: asks("shutDown"),
     run: (vm) => stop(vm, { force: false, kill: false }),
+    prepare: () => {
+      const sequence = crypto.getRandomValues(new Uint32Array(4)).join("-");
+      return inStartOrder(true, (vm) => stop(vm, { force: false, kill: false, sequence }));
+    },
   },
   {
     ...named("powerOff"),
@@ -264,6 +272,7 @@ export const vmActions: Action<Vm>[] = [
     isShown: mayUse,
     Dialog: lazy(async () => ({ default: (await import("./SnapshotDialog")).SnapshotDialog })),
   },
+  deleteSnapshots,
   backUp,
   {
     ...named("clone"),

@@ -2170,6 +2170,7 @@ paths:
                 force: {type: boolean, default: false}
                 kill: {type: boolean, description: 'Default: `mayPowerOff` of the VM. True: its power is cut after the grace. False: an alarm is raised then'}
                 graceMillis: {type: integer, minimum: 0, maximum: 3600000, description: 'Default: `shutdownGraceMillis` of the VM'}
+                sequence: {type: string, maxLength: 64, description: 'Any word, such as a UUID. Guests that are stopped with the same one shut down in the reverse of `/start-order`: each is asked when those before it have ended or have had their grace. Send the requests in that order, one after the other'}
             examples:
               force: {value: {force: true}}
               kill: {value: {kill: true}}
@@ -2482,6 +2483,23 @@ paths:
           content:
             application/json:
               schema: {type: object, required: [hostName, addresses], properties: {hostName: {type: string}, addresses: {type: array, items: {type: string}}, system: {type: string}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /start-order:
+    get:
+      operationId: listStartOrder
+      x-role: viewer
+      x-scope: group
+      summary: All VMs in the order of their priorities and dependencies; shutdowns go the other way
+      responses:
+        '200':
+          description: Those that start first come first
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: {type: array, items: {$ref: '#/components/schemas/StartStep'}}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/operations:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -6762,6 +6780,14 @@ components:
         arguments: {type: array, items: {type: string}}
         text: {$ref: '#/components/schemas/Translations'}
     ReadinessState: {type: string, enum: [ok, unknown, warning, problem], description: '`unknown`: nobody has measured it, or not lately. `warning`: VMs are protected, but less well than they could be. `problem`: some VM is not protected, or would not be after the next fault.'}
+    StartStep:
+      type: object
+      required: [id, name, displayName, step]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        displayName: {type: string}
+        step: {type: integer, description: 'From 1. VMs with the same step do not wait for each other'}
     VmOperation:
       type: object
       required: [operation, title, verdict]

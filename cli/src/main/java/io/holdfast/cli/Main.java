@@ -115,6 +115,12 @@ public final class Main {
 
     /** Runs one command; its exit code. Nothing is kept between calls. */
     public static int run(Terminal terminal, PrintStream err, Environment environment, String... typed) {
+        if (typed.length > 1 && typed[0].equals(NameCompletion.OPTION)) {
+            List<String> words = List.of(typed).subList(1, typed.length);
+            Holdfast root = new Holdfast(terminal, environment);
+            NameCompletion.complete(root, commandLine(root, words), words).forEach(terminal::line);
+            return ExitCode.OK;
+        }
         List<String> arguments;
         try {
             arguments = ArgumentFiles.expanded(
@@ -303,6 +309,7 @@ public final class Main {
         spec.name(described.name())
                 .aliases(described.aliases())
                 .usageMessage()
+                .hidden(described.hidden())
                 .description(described.description())
                 .footer(described.footer());
     }

@@ -40,7 +40,8 @@ final class ManualPages {
         Files.createDirectories(folder.resolve("man"));
         Files.createDirectories(folder.resolve("completion"));
         new ManualPages(folder.resolve("man")).page(whole);
-        Files.writeString(folder.resolve("completion/holdfast"), AutoComplete.bash("holdfast", whole));
+        Files.writeString(
+                folder.resolve("completion/holdfast"), AutoComplete.bash("holdfast", whole) + NameCompletion.BASH);
     }
 
     private void page(CommandLine command) throws IOException {

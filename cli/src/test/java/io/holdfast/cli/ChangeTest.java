@@ -60,6 +60,7 @@ class ChangeTest {
 
     @Test
     void listOfVmsGoesOnAfterARefusalAndEndsWithTheFirstExitCode() {
+        server.text("GET /start-order", 200, "{\"items\": []}");
         for (String verb : new String[] {"start", "stop"}) {
             server.on("POST /vms/first/actions/" + verb, 202, "vm");
             server.text("POST /vms/held/actions/" + verb, 409, "{\"title\":\"Held down\",\"status\":409}");
@@ -75,9 +76,9 @@ class ChangeTest {
 
     @Test
     void listOfVmsNamesTheRestWhenNobodyIsSignedIn() {
-        server.text("POST /vms/first/actions/start", 401, "{\"title\":\"Sign in\",\"status\":401}");
+        server.text("POST /vms/first/actions/restart", 401, "{\"title\":\"Sign in\",\"status\":401}");
 
-        assertThat(Run.of(server, "vm start first second third").err()).contains("Not tried: second third");
+        assertThat(Run.of(server, "vm reboot first second third").err()).contains("Not tried: second third");
     }
 
     @Test

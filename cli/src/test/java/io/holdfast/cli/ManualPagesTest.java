@@ -6,6 +6,7 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.output.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -65,12 +66,22 @@ class ManualPagesTest {
         assertThat(completed("holdfast vm create web1 --mem")).contains("--memory");
     }
 
+    @Test
+    void theTabKeyAsksTheCommandForNames() throws Exception {
+        Path command = Files.writeString(
+                folder.resolve("holdfast"), "#!/bin/sh\n[ \"$*\" != '--complete vm stop w' ] || echo 'web 1'\n");
+        assertThat(command.toFile().setExecutable(true)).isTrue();
+
+        assertThat(completed("holdfast vm stop w")).containsExactly("web\\ 1");
+    }
+
     private List<String> completed(String line) throws Exception {
         String[] words = line.split(" ");
-        String script = "compopt() { :; }; source completion/holdfast; COMP_WORDS=(" + line + "); COMP_CWORD="
-                + (words.length - 1)
-                + "; COMP_LINE='" + line + "'; COMP_POINT=" + line.length()
-                + "; $(complete -p holdfast | sed 's/.*-F \\([^ ]*\\).*/\\1/'); printf '%s\\n' \"${COMPREPLY[@]}\"";
+        String script =
+                "PATH=$PWD:$PATH; compopt() { :; }; source completion/holdfast; COMP_WORDS=(" + line + "); COMP_CWORD="
+                        + (words.length - 1)
+                        + "; COMP_LINE='" + line + "'; COMP_POINT=" + line.length()
+                        + "; $(complete -p holdfast | sed 's/.*-F \\([^ ]*\\).*/\\1/'); printf '%s\\n' \"${COMPREPLY[@]}\"";
         return bash(script).lines().map(String::strip).toList();
     }
 

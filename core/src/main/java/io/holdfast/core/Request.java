@@ -362,8 +362,14 @@ public sealed interface Request {
      * Requested state STOPPED.
      *
      * @param kills after the grace the guest's power is cut; else an alarm is raised
+     * @param sequence guests with the same one shut down in the reverse of their start order; empty: none
      */
-    record StopVm(VmId vm, boolean force, int graceMillis, boolean kills) implements Request {
+    record StopVm(VmId vm, boolean force, int graceMillis, boolean kills, String sequence) implements Request {
+        /** A stop that waits for no other guest. */
+        public StopVm(VmId vm, boolean force, int graceMillis, boolean kills) {
+            this(vm, force, graceMillis, kills, "");
+        }
+
         /** A stop that kills. */
         public StopVm(VmId vm, boolean force, int graceMillis) {
             this(vm, force, graceMillis, true);

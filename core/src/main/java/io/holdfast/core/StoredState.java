@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.HostWork;
@@ -59,6 +60,7 @@ public final class StoredState {
     private PSortedMap<VmId, Vm> vms = TreePMap.empty();
     private PSortedMap<VmId, Vm> replicated = TreePMap.empty();
     private PSortedMap<VmId, Vm> sharing = TreePMap.empty();
+    private PSortedMap<VmId, Shutdown> sequenced = TreePMap.empty();
     private PSortedMap<RuleId, Rule> rules = TreePMap.empty();
     private PSortedMap<String, Service> services = TreePMap.empty();
     private PSortedMap<VmId, GuestFence> fences = TreePMap.empty();
@@ -91,6 +93,7 @@ public final class StoredState {
         vms = other.vms;
         replicated = other.replicated;
         sharing = other.sharing;
+        sequenced = other.sequenced;
         rules = other.rules;
         services = other.services;
         fences = other.fences;
@@ -165,11 +168,15 @@ public final class StoredState {
                 vms = vms.plus(vm.id(), vm);
                 replicated = vm.replica() == null ? replicated.minus(vm.id()) : replicated.plus(vm.id(), vm);
                 sharing = vm.sharesDisks() ? sharing.plus(vm.id(), vm) : sharing.minus(vm.id());
+                sequenced = vm.shutdown() instanceof Shutdown order && order.sequence() != null
+                        ? sequenced.plus(vm.id(), order)
+                        : sequenced.minus(vm.id());
             }
             case Change.RemoveVm remove -> {
                 vms = vms.minus(remove.vm());
                 replicated = replicated.minus(remove.vm());
                 sharing = sharing.minus(remove.vm());
+                sequenced = sequenced.minus(remove.vm());
             }
             case Change.PutRule put -> rules = rules.plus(put.rule().id(), put.rule());
             case Change.RemoveRule remove -> rules = rules.minus(remove.rule());
@@ -332,6 +339,11 @@ public final class StoredState {
     /** Virtual machines by id. */
     public PSortedMap<VmId, Vm> vms() {
         return vms;
+    }
+
+    /** The shutdowns that are part of a sequence: mostly none, and each tick asks. */
+    public PSortedMap<VmId, Shutdown> sequenced() {
+        return sequenced;
     }
 
     /** The VMs with a shared disk: mostly none. */

@@ -23,6 +23,7 @@ final class VmTrials {
 
         copies(trials);
         folders(trials);
+        sets(trials);
         keys(trials);
         encryptedVms(trials);
         DeviceTrials.add(trials);
@@ -105,6 +106,21 @@ final class VmTrials {
         trials.type("vm move web $other", "$other");
         trials.await("/vms/web", "/host/name", "$other");
         trials.awaitVm("web", "running");
+    }
+
+    static void sets(Trials trials) {
+        trials.type("vm create set1 --cpu 1 --memory 64MiB --disk shared:8MiB --priority high", "set1");
+        trials.type("vm create set2 --cpu 1 --memory 64MiB --disk shared:8MiB --priority low", "set2");
+        trials.type("vm set set1 set2 --add-tag patch", "set1", "set2");
+        trials.type("vm start --with-tag patch --wait", "set1", "set2");
+        trials.type("snapshot create --with-tag patch before-patch", "set1", "set2");
+        trials.type("snapshot delete --with-tag patch before-patch --dry-run", "set1", "set2");
+        trials.type("snapshot delete set1 before-patch", "set1");
+        trials.type("snapshot delete --with-tag patch before-patch", "set2");
+        trials.type("vm stop --with-tag patch --in-state running --wait", "set1", "set2");
+        trials.await("/vms/set1", "/state", "stopped");
+        trials.type("vm delete set1 --disks", "set1");
+        trials.type("vm delete set2 --disks", "set2");
     }
 
     private static void snapshots(Trials trials) {

@@ -7,6 +7,7 @@ import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.tasks.TaskCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -234,7 +235,8 @@ public final class HostCommands implements Runnable {
     int maintenance(
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Parameters(paramLabel = "on|off") String onOrOff,
-            @Option(names = "--no-drain", description = "Its VMs stay; only no others come") boolean noDrain) {
+            @Option(names = "--no-drain", description = "Its VMs stay; only no others come") boolean noDrain,
+            @Option(names = "--wait", description = "Wait until its VMs have left") boolean waits) {
         if (!onOrOff.equals("on") && !onOrOff.equals("off")) {
             throw root.wrong("maintenance is '" + onOrOff + "', but must be on or off");
         }
@@ -248,7 +250,8 @@ public final class HostCommands implements Runnable {
                                 .drain(!noDrain)
                                 .json());
         String done = !enabled ? "host.maintenance.off" : noDrain ? "host.maintenance.closed" : "host.maintenance.on";
-        return session.done(answer, done, name);
+        String task = Json.parse(answer, Api.Host::new).taskId();
+        return waits && !task.isEmpty() ? TaskCommands.follow(session, task, null) : session.done(answer, done, name);
     }
 
     @Command(

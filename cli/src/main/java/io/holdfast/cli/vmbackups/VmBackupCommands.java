@@ -14,9 +14,12 @@ import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.vms.VmSelector;
+import io.holdfast.cli.vms.VmSet;
 import io.holdfast.cli.volumes.VolumeProgress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -68,21 +71,26 @@ public final class VmBackupCommands implements Runnable {
         });
     }
 
-    @Command(name = "create", description = "Backs a VM up now, also while it runs")
+    @Command(name = "create", description = "Backs VMs up now, also while they run")
     int create(
-            @Parameters(paramLabel = "VM", description = "Name or id") String vm,
+            @Parameters(paramLabel = "VM", arity = "0..*", description = VmSelector.NAMES) @Nullable List<String> names,
+            @Mixin VmSelector selector,
             @Mixin RepositoryOption repository,
             @Option(names = "--full", description = "Read all data, not only the changes") boolean full) {
-        Session session = root.session();
-        return follow(
-                session,
-                session.api()
-                        .post(
-                                ApiClient.path("vms", vm, "backups"),
-                                new Api.CreateVmBackupRequest()
-                                        .repository(repository.chosen(root, session))
-                                        .full(full)
-                                        .json()));
+        VmSet set = selector.select(root, names);
+        Session session = set.session();
+        Api.CreateVmBackupRequest body = new Api.CreateVmBackupRequest()
+                .repository(repository.chosen(root, session))
+                .full(full);
+        return set.run("backup", vm -> {
+            String begun = session.api().post(ApiClient.path("vms", vm, "backups"), body.json());
+            return () -> {
+                if (set.several()) {
+                    session.forPeople().line(vm + ":");
+                }
+                return follow(session, begun);
+            };
+        });
     }
 
     @Command(name = "list", description = "The backups in a repository, the newest first")

@@ -17,12 +17,14 @@ import io.holdfast.cli.output.Dialogue;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.tasks.TaskCommands;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -94,31 +96,59 @@ public final class SnapshotCommands implements Runnable {
     @Command(
             name = "create",
             description = "Takes one of all disks at one instant, also while the VM runs",
-            footer = {"", "Example: snapshot create web1 before-upgrade"})
+            footer = {
+                "",
+                "Example: snapshot create web1 before-upgrade",
+                "Example: snapshot create --with-tag patch before-patch"
+            })
     int create(
-            @Parameters(paramLabel = "VM", description = "Name or id") String vm,
-            @Parameters(paramLabel = "NAME", description = Names.OF_NEW) String name,
+            @Parameters(index = "0", paramLabel = "[VM...]", description = VmSelector.NAMES) String first,
+            @Parameters(index = "1..*", paramLabel = "NAME", hideParamSyntax = true, description = Names.OF_NEW)
+                    @Nullable
+                    List<String> rest,
+            @Mixin VmSelector selector,
             @Option(names = "--description", paramLabel = "TEXT") @Nullable String description,
             @Option(names = "--memory", description = "With the memory of the guest, which is paused meanwhile")
                     boolean memory) {
-        Session session = root.session();
+        List<String> arguments = VmCommands.join(first, rest);
+        String name = arguments.getLast();
+        VmSet set = select(selector, arguments);
+        Session session = set.session();
         ObjectNode body = Json.object().put(Names.field(name), name);
         if (memory) {
-            MemoryPause.warn(session, vm);
             body.put("memory", true);
         }
         if (description != null) {
             body.put("description", description);
         }
-        String answer = session.api().post(of(vm), body);
-        return whenDone(
-                session,
-                answer,
-                vm,
-                "snapshot.created",
-                Names.isDisplayName(name)
-                        ? Json.parse(answer, Api.VmSnapshot::new).name()
-                        : name);
+        return set.run(memory ? "memory-snapshot" : "snapshot", vm -> {
+            if (memory) {
+                MemoryPause.warn(session, vm);
+            }
+            String answer = session.api().post(of(vm), body);
+            String given = Names.isDisplayName(name)
+                    ? Json.parse(answer, Api.VmSnapshot::new).name()
+                    : name;
+            return () -> whenDone(session, answer, vm, "snapshot.created", given);
+        });
+    }
+
+    /** A name with blanks that lacks its quotes looks like a list of VMs, and must change nothing. */
+    private VmSet select(VmSelector selector, List<String> arguments) {
+        VmSet set = selector.selectBeforeLast(root, arguments, "the snapshot's NAME");
+        if (!selector.selects(root)) {
+            set.requireAllExist();
+        }
+        return set;
+    }
+
+    /** Of the VMs that options select, only those count that have this snapshot. */
+    private VmSet selectHolders(VmSelector selector, List<String> arguments) {
+        VmSet set = select(selector, arguments);
+        if (selector.selects(root)) {
+            set.retain(vm -> find(set.session(), vm, arguments.getLast()).isPresent());
+        }
+        return set;
     }
 
     @Command(name = "set", description = "Changes its display name or its description")
@@ -143,8 +173,11 @@ public final class SnapshotCommands implements Runnable {
 
     @Command(name = "revert", description = "Takes the disks of a VM back to it; what they hold now is lost")
     int revert(
-            @Parameters(paramLabel = "VM", description = "Name or id") String vm,
-            @Parameters(paramLabel = "NAME", description = "Name or id") String name,
+            @Parameters(index = "0", paramLabel = "[VM...]", description = VmSelector.NAMES) String first,
+            @Parameters(index = "1..*", paramLabel = "NAME", hideParamSyntax = true, description = "Name or id")
+                    @Nullable
+                    List<String> rest,
+            @Mixin VmSelector selector,
             @Option(names = "--give-up", description = "After one that broke off: leave the disks as they are now")
                     boolean giveUp,
             @Option(names = "--restart", description = "If the VM runs: power it off first, and start it afterwards")
@@ -158,12 +191,30 @@ public final class SnapshotCommands implements Runnable {
                                     + TimeRange.FORMS)
                     @Nullable
                     String before,
-            @Option(names = "--yes", description = "Do not ask before a disk is detached or attached") boolean yes)
-            throws IOException {
-        Session session = root.session();
+            @Option(names = "--yes", description = "Do not ask before a disk is detached or attached") boolean yes) {
+        List<String> arguments = VmCommands.join(first, rest);
+        VmSet set = selectHolders(selector, arguments);
+        RevertOptions options = new RevertOptions(giveUp, restart, settings, before, yes);
+        // The table refuses to revert a running VM, which --restart stops first.
+        return set.run(
+                giveUp || restart ? "" : "revert", vm -> beginRevert(set.session(), vm, arguments.getLast(), options));
+    }
+
+    private record RevertOptions(
+            boolean giveUp,
+            boolean restart,
+            boolean settings,
+            @Nullable String before,
+            boolean yes) {}
+
+    private IntSupplier beginRevert(Session session, String vm, String name, RevertOptions options) {
+        boolean restart = options.restart();
+        boolean settings = options.settings();
+        String before = options.before();
         String actions = ApiClient.path("vms", vm, "snapshots", name) + "/actions/";
-        if (giveUp) {
-            return session.done(session.api().post(actions + "give-up-revert", null), "snapshot.givenUp", vm, name);
+        if (options.giveUp()) {
+            String answer = session.api().post(actions + "give-up-revert", null);
+            return () -> session.done(answer, "snapshot.givenUp", vm, name);
         }
         String path = ApiClient.query(
                 actions + "revert",
@@ -183,7 +234,8 @@ public final class SnapshotCommands implements Runnable {
                         .isPresent()) {
             throw root.wrong("--before is only for a snapshot with recovery points; see holdfast snapshot list " + vm);
         }
-        Optional<Dialogue> person = yes || session.json() ? Optional.empty() : Dialogue.here(session.terminal());
+        Optional<Dialogue> person =
+                options.yes() || session.json() ? Optional.empty() : Dialogue.here(session.terminal());
         if (settings || person.isPresent()) {
             Optional<Api.VmSnapshot> snapshot = find(session, vm, name);
             // An older manager would pass over the flag, and revert only the disks.
@@ -192,34 +244,45 @@ public final class SnapshotCommands implements Runnable {
             }
             if (person.isPresent() && snapshot.isPresent() && !agreed(session, person.get(), snapshot.get())) {
                 session.terminal().line(session.words().of("snapshot.declined"));
-                return ExitCode.FAILED;
+                return () -> ExitCode.FAILED;
             }
         }
         if (restart) {
             String begun = session.api().post(path, null);
-            return TaskCommands.follow(
+            return () -> TaskCommands.follow(
                     session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
         }
         String answer = session.api().post(path, null);
         boolean memory = Json.parse(answer, Api.VmSnapshot::new).holdsMemory();
-        return whenDone(session, answer, vm, memory ? "snapshot.revertedSuspended" : "snapshot.reverted", name);
+        return () -> whenDone(session, answer, vm, memory ? "snapshot.revertedSuspended" : "snapshot.reverted", name);
     }
 
     /** Asks only if the VM would lose or get a disk. */
-    static boolean agreed(Session session, Dialogue person, Api.VmSnapshot snapshot) throws IOException {
+    static boolean agreed(Session session, Dialogue person, Api.VmSnapshot snapshot) {
         snapshot.diskChanges()
                 .forEach(change -> session.terminal().line(session.words().text(change)));
-        return snapshot.diskChanges().isEmpty()
-                || person.ask(session.words().of("snapshot.question"), "n").matches("(?i)y|yes|是");
+        try {
+            return snapshot.diskChanges().isEmpty()
+                    || person.ask(session.words().of("snapshot.question"), "n").matches("(?i)y|yes|是");
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable.getMessage(), unreadable);
+        }
     }
 
     @Command(name = "delete", description = "Deletes one, also an older one while the VM runs; the VM stays as it is")
     int delete(
-            @Parameters(paramLabel = "VM", description = "Name or id") String vm,
-            @Parameters(paramLabel = "NAME", description = "Name or id") String name) {
-        Session session = root.session();
-        session.api().delete(ApiClient.path("vms", vm, "snapshots", name));
-        return whenDone(session, "{}", vm, "snapshot.deleted", name);
+            @Parameters(index = "0", paramLabel = "[VM...]", description = VmSelector.NAMES) String first,
+            @Parameters(index = "1..*", paramLabel = "NAME", hideParamSyntax = true, description = "Name or id")
+                    @Nullable
+                    List<String> rest,
+            @Mixin VmSelector selector) {
+        List<String> arguments = VmCommands.join(first, rest);
+        String name = arguments.getLast();
+        VmSet set = selectHolders(selector, arguments);
+        return set.run("delete-snapshot", vm -> {
+            set.session().api().delete(ApiClient.path("vms", vm, "snapshots", name));
+            return () -> whenDone(set.session(), "{}", vm, "snapshot.deleted", name);
+        });
     }
 
     @Command(

@@ -14,8 +14,8 @@ import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -180,7 +180,7 @@ public final class VmCommands implements Runnable {
         return then.follow(session, session.api().post("/vms", body.json()));
     }
 
-    @Command(name = "template", description = "The same as template create")
+    @Command(name = "template", hidden = true, description = "The same as template create")
     int template(
             @Parameters(paramLabel = "VM", description = "Name or id") String vm,
             @Parameters(paramLabel = "NAME", description = "Of the template") String name) {
@@ -199,7 +199,8 @@ public final class VmCommands implements Runnable {
             description = "Changes the size, hardware, limits and protection of VMs; what is not given stays",
             footer = {"", "Example: vm set db1 --priority highest --next-when guest-heartbeat --hung-action reset"})
     int set(
-            @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
+            @Parameters(paramLabel = "NAME", arity = "0..*", description = VmSelector.NAMES) @Nullable
+                    List<String> names,
             @Option(names = "--name", paramLabel = "NEW") @Nullable String newName,
             @Option(
                             names = "--cpu",
@@ -223,7 +224,8 @@ public final class VmCommands implements Runnable {
                                     "disabled: does not run and is not touched; ignored: neither started nor stopped")
                     @Nullable
                     String desired,
-            @Mixin VmSettings settings) {
+            @Mixin VmSettings settings,
+            @Mixin VmSelector selector) {
         Api.HardwareChange hardware = devices.given();
         Api.VmChange body = new Api.VmChange()
                 .name(newName)
@@ -237,11 +239,16 @@ public final class VmCommands implements Runnable {
         if (body.json().isEmpty()) {
             throw root.wrong("say what to change; vm set --help lists the settings");
         }
-        if (names.size() > 1 && (newName != null || !body.displayName().isEmpty())) {
+        if (description.tags != null && selector.selects(root)) {
+            throw root.wrong("--tag would replace all tags of the selected VMs; use --add-tag or --remove-tag");
+        }
+        if ((all(names).size() > 1 || selector.selects(root))
+                && (newName != null || !body.displayName().isEmpty())) {
             throw root.wrong("--name and --display-name are for one VM; name only one");
         }
-        Session session = root.session();
-        return EachVm.of(root, session, names, name -> {
+        VmSet set = selector.select(root, names);
+        Session session = set.session();
+        return set.apply("", name -> {
             String answer = session.api().patch(ApiClient.path("vms", name), body.json());
             session.done(answer, "vm.changed", name);
             VmDetails.printWhatWaits(session, body, new Api.Vm(Json.parseOrMissing(answer)));
@@ -262,45 +269,26 @@ public final class VmCommands implements Runnable {
     int delete(
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
             @Mixin VmDeletion deletion) {
-        Session session = root.session();
-        return EachVm.of(root, session, names, name -> deletion.delete(session, name));
+        VmSet set = new VmSelector().select(root, names);
+        return set.apply("delete", name -> deletion.delete(set.session(), name));
     }
 
     @Command(name = "start", description = "Asks for VMs to run; Holdfast chooses the hosts, unless you name one")
-    int start(@Mixin VmPower.Start start) {
-        return start.run(root);
+    int start(@Mixin VmPower.Start start, @Mixin VmSelector selector) {
+        return start.run(root, selector);
     }
 
     @Command(name = "reboot", aliases = "restart", description = "Shuts the guests down, and starts them again")
-    int reboot(@Mixin VmPower.Reboot reboot) {
-        return reboot.run(root);
+    int reboot(@Mixin VmPower.Reboot reboot, @Mixin VmSelector selector) {
+        return reboot.run(root, selector);
     }
 
-    @Command(name = "stop", description = "Asks the guests to shut down; an alarm names those that do not")
-    int stop(
-            @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names or ids") List<String> names,
-            @Option(names = "--force", description = "Kill them at once") boolean force,
-            @Option(names = "--kill", description = "Kill those that outlive their grace time") boolean kill,
-            @Option(names = "--no-kill", description = "Never kill them, even those set to --may-power-off")
-                    boolean noKill,
-            @Option(names = "--grace-millis", paramLabel = "N", description = "Default: each VM's own grace time")
-                    @Nullable
-                    Integer graceMillis) {
-        if (force && (noKill || graceMillis != null)) {
-            throw root.wrong("--force kills at once: leave it out for --no-kill or --grace-millis");
-        }
-        if (kill && noKill) {
-            throw root.wrong("--kill and --no-kill contradict each other: leave one out");
-        }
-        Api.StopVmRequest body = new Api.StopVmRequest()
-                .force(force)
-                .kill(kill || noKill ? kill : null)
-                .graceMillis(graceMillis);
-        Session session = root.session();
-        return EachVm.of(root, session, names, name -> {
-            String answer = session.api().post(ApiClient.path("vms", name) + "/actions/stop", body.json());
-            session.done(answer, "vm.stopped", name);
-        });
+    @Command(
+            name = "stop",
+            description = "Asks the guests to shut down, in the reverse of their start order",
+            footer = {"", "Example: vm stop --in-folder /Shop --wait"})
+    int stop(@Mixin VmPower.Stop stop, @Mixin VmSelector selector) {
+        return stop.run(root, selector);
     }
 
     @Command(
@@ -381,9 +369,16 @@ public final class VmCommands implements Runnable {
     }
 
     @Command(name = "reset", description = "Presses the reset button of a running VM; the guest is not asked")
-    int reset(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
-        Session session = root.session();
-        return session.done(session.api().post(ApiClient.path("vms", name) + "/actions/reset", null), "vm.reset", name);
+    int reset(
+            @Parameters(paramLabel = "NAME", arity = "0..*", description = VmSelector.NAMES) @Nullable
+                    List<String> names,
+            @Mixin VmSelector selector) {
+        VmSet set = selector.select(root, names);
+        Session session = set.session();
+        return set.apply(
+                "reset",
+                name -> session.done(
+                        session.api().post(ApiClient.path("vms", name) + "/actions/reset", null), "vm.reset", name));
     }
 
     @Command(
@@ -494,24 +489,24 @@ public final class VmCommands implements Runnable {
             aliases = "migrate",
             description = "Live migration: moves running VMs to another host, without stopping them")
     int move(
-            @Parameters(index = "0", paramLabel = "NAME", description = "Name or id") String first,
-            @Parameters(
-                            index = "1..*",
-                            arity = "1..*",
-                            paramLabel = "[NAME...] HOST",
-                            hideParamSyntax = true,
-                            description = "Further VMs, and last the host")
+            @Parameters(index = "0", paramLabel = "[NAME...]", description = VmSelector.NAMES) String first,
+            @Parameters(index = "1..*", paramLabel = "HOST", hideParamSyntax = true, description = "Where they go")
+                    @Nullable
                     List<String> rest,
-            @Option(names = "--cold", description = "Stop it here and start it there") boolean cold) {
-        Session session = root.session();
-        String host = rest.getLast();
-        List<String> names = new ArrayList<>(rest.subList(0, rest.size() - 1));
-        names.addFirst(first);
+            @Option(names = "--cold", description = "Stop it here and start it there") boolean cold,
+            @Mixin VmSelector selector) {
+        List<String> arguments = join(first, rest);
+        String host = arguments.getLast();
+        VmSet set = selector.selectBeforeLast(root, arguments, "HOST");
         Api.MoveVmRequest body = new Api.MoveVmRequest().host(host).live(!cold);
-        return EachVm.of(root, session, names, name -> {
-            String answer = session.api().post(ApiClient.path("vms", name) + "/actions/move", body.json());
-            session.done(answer, "vm.moved", name, host);
+        return set.run(cold ? "cold-migration" : "live-migration", name -> {
+            String answer = set.session().api().post(ApiClient.path("vms", name) + "/actions/move", body.json());
+            return set.confirmOrAwait(answer, "vm.moved", name, host);
         });
+    }
+
+    static List<String> join(String first, @Nullable List<String> rest) {
+        return Stream.concat(Stream.of(first), all(rest).stream()).toList();
     }
 
     @Command(name = "targets", description = "Shows the hosts to which a VM can be migrated, and why not to the others")

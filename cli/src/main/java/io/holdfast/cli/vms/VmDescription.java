@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** What people write about a VM, as options of {@code vm set} and as lines of {@code vm show}. */
 final class VmDescription {
-    @Option(names = "--tag", paramLabel = "WORD", description = "All its tags; may be repeated; \"\" for none")
+    @Option(names = "--tag", paramLabel = "WORD", description = "Replaces all its tags; may be repeated; \"\" for none")
     @Nullable
     List<String> tags;
 

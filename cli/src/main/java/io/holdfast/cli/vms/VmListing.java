@@ -22,30 +22,53 @@ final class VmListing {
     private static final String STATES =
             "running, stopped, suspended, starting, stopping, paused, io-error, parked, down, unknown, away";
 
-    @Option(names = "--cluster", paramLabel = "NAME")
+    @Option(
+            names = {"--cluster", "--in-cluster"},
+            paramLabel = "NAME")
     String cluster = "";
 
-    @Option(names = "--host", paramLabel = "NAME", description = "Only those placed there")
+    @Option(
+            names = {"--host", "--on-host"},
+            paramLabel = "NAME",
+            description = "Only those placed there")
     String host = "";
 
-    @Option(names = "--folder", paramLabel = "FOLDER", description = "Only those in it and its subfolders")
+    @Option(
+            names = {"--folder", "--in-folder"},
+            paramLabel = "FOLDER",
+            description = "Only those in it and its subfolders")
     String folder = "";
 
-    @Option(names = "--datastore", paramLabel = "NAME", description = "Only those with a disk there")
+    @Option(
+            names = {"--datastore", "--on-datastore"},
+            paramLabel = "NAME",
+            description = "Only those with a disk there")
     String datastore = "";
 
     @Option(names = "--network", paramLabel = "NAME", description = "Only those with a network adapter in it")
     String network = "";
 
-    @Option(names = "--tag", paramLabel = "WORD", description = "Only those with this tag")
+    @Option(
+            names = {"--tag", "--with-tag"},
+            paramLabel = "WORD",
+            description = "Only those with this tag")
     String tag = "";
 
-    @Option(names = "--state", paramLabel = "STATE", description = STATES + " (neither running nor stopped)")
+    @Option(
+            names = {"--state", "--in-state"},
+            paramLabel = "STATE",
+            description = STATES + " (neither running nor stopped)")
     String state = "";
 
+    static void requireState(Holdfast root, String option, String state) {
+        if (!List.of(STATES.split(", ", -1)).contains(state)) {
+            throw root.wrong(option + " is '" + state + "', but must be one of " + STATES);
+        }
+    }
+
     int print(Holdfast root, ListFormat format) {
-        if (!state.isEmpty() && !List.of(STATES.split(", ", -1)).contains(state)) {
-            throw root.wrong("--state is '" + state + "', but must be one of " + STATES);
+        if (!state.isEmpty()) {
+            requireState(root, "--state", state);
         }
         Session session = format.session(root);
         Map<String, String> filter = new LinkedHashMap<>();

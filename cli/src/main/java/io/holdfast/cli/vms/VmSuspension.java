@@ -7,10 +7,13 @@ import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.tasks.TaskCommands;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -20,8 +23,11 @@ abstract class VmSuspension implements Callable<Integer> {
     @Nullable
     VmCommands parent;
 
-    @Parameters(paramLabel = "NAME", description = "Name or id")
-    String name = "";
+    @Parameters(paramLabel = "NAME", arity = "0..*", description = VmSelector.NAMES)
+    List<String> names = new ArrayList<>();
+
+    @Mixin
+    VmSelector selector = new VmSelector();
 
     /** The word for its state. The API calls a replica and a suspended VM stopped, for older programs. */
     static String state(Api.Vm vm) {
@@ -35,54 +41,71 @@ abstract class VmSuspension implements Callable<Integer> {
         return Objects.requireNonNull(parent).root;
     }
 
-    String path() {
-        return ApiClient.path("vms", name);
-    }
-
-    @Command(name = "suspend", description = "Saves the memory of a running VM on its datastore, and frees its host")
+    @Command(name = "suspend", description = "Saves the memory of running VMs on their datastores, and frees the hosts")
     static final class Suspend extends VmSuspension {
         @Override
         public Integer call() {
-            Session session = root().session();
-            MemoryPause.warn(session, name);
-            String begun = session.api().post(path() + "/actions/suspend", null);
-            return TaskCommands.follow(
-                    session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
+            VmSet set = selector.select(root(), names);
+            Session session = set.session();
+            return set.run("suspend", name -> {
+                MemoryPause.warn(session, name);
+                String begun = session.api().post(ApiClient.path("vms", name, "actions", "suspend"), null);
+                return () -> TaskCommands.follow(
+                        session, Json.parse(begun, Api.VmSnapshot::new).taskId(), null);
+            });
         }
     }
 
-    @Command(name = "resume", description = "Lets a suspended VM go on, and waits until it runs")
+    @Command(name = "resume", description = "Lets suspended VMs go on, and waits until they run")
     static final class Resume extends VmSuspension {
         @Override
         public Integer call() {
-            Session session = root().session();
-            if (!session.api().read(path(), Api.Vm::new).suspended()) {
-                throw root().wrong(name + " is not suspended; to boot it, use vm start");
-            }
-            String begun = VmStart.ask(session, path());
+            VmSet set = selector.select(root(), names);
+            Session session = set.session();
+            set.retain(name -> {
+                boolean suspended = session.api()
+                        .read(ApiClient.path("vms", name), Api.Vm::new)
+                        .suspended();
+                if (!suspended && !names.isEmpty()) {
+                    throw root().wrong(name + " is not suspended; to boot it, use vm start");
+                }
+                return suspended;
+            });
+            set.sortByStartOrder(false);
+            return set.run("start", name -> {
+                String path = ApiClient.path("vms", name);
+                String begun = VmStart.ask(session, path);
+                return () -> awaitResume(session, Json.parse(begun, Api.Vm::new).name(), path);
+            });
+        }
+
+        private static int awaitResume(Session session, String name, String path) {
             // A large guest needs minutes. One that waits for a host is told of as after any start.
             Waiting.endless()
                     .until(
-                            () -> session.api().read(path(), Api.Vm::new),
+                            () -> session.api().read(path, Api.Vm::new),
                             vm -> !vm.suspended()
                                     || !vm.desired().equals("started")
                                     || vm.recovery().hasWaiting());
-            return VmStart.untilItRuns(session, Json.parse(begun, Api.Vm::new).name(), path());
+            return VmStart.untilItRuns(session, name, path);
         }
     }
 
     @Command(
             name = "discard-memory",
-            description = "Gives up the saved memory of a suspended VM; it then boots as after a power cut")
+            description = "Gives up the saved memory of suspended VMs; they then boot as after a power cut")
     static final class Discard extends VmSuspension {
         @Override
         public Integer call() {
-            Session session = root().session();
-            String answer = session.api().post(path() + "/actions/discard-memory", null);
-            String task = new Api.VmSnapshot(Json.parseOrMissing(answer)).taskId();
-            return task.isEmpty()
-                    ? session.removed("vm.memoryDiscarded", name)
-                    : TaskCommands.follow(session, task, null);
+            VmSet set = selector.select(root(), names);
+            Session session = set.session();
+            return set.run("", name -> {
+                String answer = session.api().post(ApiClient.path("vms", name, "actions", "discard-memory"), null);
+                String task = new Api.VmSnapshot(Json.parseOrMissing(answer)).taskId();
+                return () -> task.isEmpty()
+                        ? session.removed("vm.memoryDiscarded", name)
+                        : TaskCommands.follow(session, task, null);
+            });
         }
     }
 }

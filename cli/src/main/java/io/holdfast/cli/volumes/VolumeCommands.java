@@ -162,7 +162,7 @@ public final class VolumeCommands implements Runnable {
         return session.done(answer, "volume.resized", name);
     }
 
-    @Command(name = "clone", description = "The same as copy")
+    @Command(name = "clone", hidden = true, description = "The same as copy")
     int clone(
             @Parameters(paramLabel = "VOLUME") String volume,
             @Parameters(paramLabel = "NAME") String name,

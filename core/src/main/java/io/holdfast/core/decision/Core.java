@@ -31,6 +31,7 @@ import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.ReplicaRuns;
 import io.holdfast.core.decision.recovery.RestartPlanning;
 import io.holdfast.core.decision.recovery.Services;
+import io.holdfast.core.decision.recovery.ShutdownSequences;
 import io.holdfast.core.decision.recovery.StorageLoss;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.decision.report.AlarmEnds;
@@ -227,6 +228,7 @@ public final class Core {
         PowerFencing.tick(turn);
         HostIdentity.tick(turn);
         StuckStops.tick(turn);
+        ShutdownSequences.advance(turn);
         Services.tick(turn);
         AlarmEnds.tick(turn);
     }

@@ -265,6 +265,7 @@ public final class Permissions {
             operator          DELETE /folders/{folder}                               folder   one
             viewer            GET    /operating-systems                              group
             viewer            GET    /vms                                            group
+            viewer            GET    /start-order                                    group
             operator          POST   /vms                                            folder   one
             operator          POST   /vms/preview                                    folder   one
             viewer            GET    /vms/{vm}                                       group

@@ -7,6 +7,7 @@ public final class RulesFeature {
     private RulesFeature() {}
 
     public static void add(Frame frame) {
+        frame.serve(new StartOrderRoutes(frame).routes());
         frame.serve(new PolicyRoutes(frame.directory(), frame.writes()).routes());
         frame.serve(new RuleRoutes(frame.directory(), frame.writes()).routes());
     }

@@ -73,6 +73,7 @@ final class AddedFields {
             Field.of(ofFeature("folders.Folder"), "allowed", "{\"networks\":null,\"datastores\":null}"),
             Field.of(ofFeature("folders.Allowed"), "deviceLabels", "null"),
             Field.of(Shutdown.class, "restart", "\"NO\""),
+            Field.of(Shutdown.class, "sequence", "null"),
             Field.of(Volume.class, "displayName", "\"\""),
             Field.of(
                     Volume.class,

@@ -11,6 +11,7 @@ public enum TaskText implements Catalogue {
     STARTING,
     STOPPING,
     GUEST_ASKED,
+    OTHERS_FIRST,
     MAKING_DISKS,
     PREPARING,
     COPYING_MEMORY,

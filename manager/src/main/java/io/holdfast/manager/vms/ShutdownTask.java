@@ -41,6 +41,9 @@ final class ShutdownTask implements Follower {
         if (alarm(state, Message.ALARM_SHUTDOWN_IGNORED, vm) instanceof Words ignored) {
             return Progress.failed(ignored);
         }
+        if (vm.shutdown() instanceof Shutdown order && order.waits()) {
+            return Progress.waiting(TaskText.OTHERS_FIRST.of());
+        }
         boolean asked = vm.shutdown() instanceof Shutdown order
                 && order.sinceWallMillis() != 0
                 && (order.graceMillis() > 0 || !order.kills());

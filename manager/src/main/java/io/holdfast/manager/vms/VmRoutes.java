@@ -10,6 +10,7 @@ import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Volume;
@@ -31,6 +32,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
+import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.TuningFields;
 import io.holdfast.manager.view.VmSettings;
@@ -377,6 +379,11 @@ public final class VmRoutes {
         boolean force = fields.flag("force", false);
         boolean kill = fields.flag("kill", force || found.thing().ha().mayPowerOff());
         int grace = fields.integer("graceMillis", found.thing().ha().shutdownGraceMillis());
+        String sequence = fields.text("sequence", "");
+        if (sequence.length() > Shutdown.Sequence.MAX_ID_LENGTH) {
+            throw ProblemException.said(
+                    400, "sequence", TaskText.TOO_LONG.of("sequence", Shutdown.Sequence.MAX_ID_LENGTH));
+        }
         fields.end();
         Restarts.requireStart(context, admission, found.loop().state(), found.thing());
         writes.submit(
@@ -384,7 +391,7 @@ public final class VmRoutes {
                 found.loop(),
                 WriteRequest.of(
                                 "StopVm",
-                                state -> List.of(new Request.StopVm(id, force, grace, kill)),
+                                state -> List.of(new Request.StopVm(id, force, grace, kill, sequence)),
                                 state -> answer(state, id, 202))
                         .begins(state -> ShutdownTask.of(state, id)));
     }

@@ -4,7 +4,10 @@ import static io.holdfast.core.Rejected.reject;
 
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.decision.recovery.ShutdownSequences;
+import io.holdfast.core.decision.recovery.StartRanks;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.movement.HostWork;
 import io.holdfast.core.settings.ShutdownPolicy;
 import io.holdfast.core.text.Refusal;
@@ -13,9 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The planned shutdown of all hosts at once. No VM has anywhere to go, so each is stopped and waits for its own host,
- * whatever the cluster's shutdown policy says.
+ * whatever the cluster's shutdown policy says. The guests shut down in the reverse of their start order.
  */
 public final class ClusterShutdown {
+    private static final String SEQUENCE = "cluster";
+
     private ClusterShutdown() {}
 
     /** Repeating it changes nothing for a host that is already told. */
@@ -38,10 +43,18 @@ public final class ClusterShutdown {
                 return reject(Rejected.Code.NOT_NOW, "", Refusal.REJECT_HOST_SILENT, host.name());
             }
         }
+        StartRanks ranks = new StartRanks(turn.stored());
         due.stream()
                 .filter(host -> turn.health(host.id()).reporting())
                 .forEach(host -> HostMaintenance.goDown(
-                        turn, host, HostWork.Kind.SHUTDOWN, ShutdownPolicy.FREEZE, List.of(), List.of()));
+                        turn,
+                        host,
+                        HostWork.Kind.SHUTDOWN,
+                        ShutdownPolicy.FREEZE,
+                        List.of(),
+                        List.of(),
+                        vm -> new Shutdown.Sequence(SEQUENCE, ranks.rank(vm), true)));
+        ShutdownSequences.advance(turn);
         return null;
     }
 

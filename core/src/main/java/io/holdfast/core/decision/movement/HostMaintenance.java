@@ -19,6 +19,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.HostWork;
@@ -32,6 +33,7 @@ import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,7 +126,7 @@ public final class HostMaintenance {
             return refused;
         }
         List<VmId> leaving = policy == ShutdownPolicy.FREEZE ? withoutStorage(turn, host) : List.of();
-        goDown(turn, host, kind, policy, leaving, migrating);
+        goDown(turn, host, kind, policy, leaving, migrating, _ -> null);
         return null;
     }
 
@@ -195,6 +197,7 @@ public final class HostMaintenance {
     /**
      * @param leaving guests that start elsewhere whatever the policy is
      * @param migrating guests that migrate live whatever the policy is
+     * @param sequence gives a guest's place among those that shut down in order, or null
      */
     static void goDown(
             StepDraft turn,
@@ -202,7 +205,8 @@ public final class HostMaintenance {
             HostWork.Kind kind,
             ShutdownPolicy policy,
             List<VmId> leaving,
-            List<VmId> migrating) {
+            List<VmId> migrating,
+            Function<VmId, Shutdown.@Nullable Sequence> sequence) {
         List<VmId> running = running(turn, host);
         running.removeAll(leaving);
         String count = String.valueOf(running.size());
@@ -231,7 +235,7 @@ public final class HostMaintenance {
         leaving.forEach(id -> Recoveries.cold(turn, id, null, false));
         for (VmId id : running) {
             if (policy == ShutdownPolicy.FREEZE) {
-                halt(turn, id);
+                halt(turn, id, sequence.apply(id));
             } else if (policy == ShutdownPolicy.FAILOVER) {
                 Recoveries.cold(turn, id, null, false);
             }
@@ -243,9 +247,9 @@ public final class HostMaintenance {
         return placement != null && placement.servingHost().equals(host);
     }
 
-    private static void halt(StepDraft turn, VmId id) {
+    private static void halt(StepDraft turn, VmId id, Shutdown.@Nullable Sequence sequence) {
         if (turn.live(id) instanceof Placement placement) {
-            Shutdowns.needed(turn, placement);
+            Shutdowns.needed(turn, placement, sequence);
         }
     }
 

@@ -37,7 +37,13 @@ public final class Shutdowns {
 
     /** Somebody has asked for the end of this VM's live run. While HA is frozen, the order is only stored. */
     public static void asked(StepDraft turn, Placement live, int graceMillis, boolean kills) {
-        Shutdown order = new Shutdown(live.servingRun(), graceMillis, kills, false, 0);
+        asked(turn, live, graceMillis, kills, null);
+    }
+
+    /** The same for a guest that may have to wait for others of its sequence. */
+    public static void asked(
+            StepDraft turn, Placement live, int graceMillis, boolean kills, Shutdown.@Nullable Sequence sequence) {
+        Shutdown order = new Shutdown(live.servingRun(), graceMillis, kills, false, 0).withSequence(sequence);
         if (turn.haFrozen()) {
             store(turn, live.vm(), order);
         } else {
@@ -47,7 +53,13 @@ public final class Shutdowns {
 
     /** Holdfast needs the end of this VM's live run. It cuts the power only if the VM's settings allow that. */
     public static void needed(StepDraft turn, Placement live) {
-        begin(turn, live, byOwnersLeave(turn, live));
+        needed(turn, live, null);
+    }
+
+    /** The same in a sequence. A migrating guest does not wait, because it would leave the host that is worked on. */
+    public static void needed(StepDraft turn, Placement live, Shutdown.@Nullable Sequence sequence) {
+        Shutdown order = byOwnersLeave(turn, live).withSequence(sequence);
+        begin(turn, live, live.migrating() ? order.released() : order);
     }
 
     private static Shutdown byOwnersLeave(StepDraft turn, Placement live) {
@@ -61,8 +73,14 @@ public final class Shutdowns {
         return work != null && !work.back();
     }
 
-    private static void begin(StepDraft turn, Placement live, Shutdown order) {
-        if (live.migrating() && !order.kills()) {
+    static void begin(StepDraft turn, Placement live, Shutdown wanted) {
+        // A guest that has been asked already must hear of the new terms at once.
+        Shutdown order = turn.stops.containsKey(RunKey.of(live)) ? wanted.released() : wanted;
+        if (order.waits() && !live.migrating()) {
+            store(turn, live.vm(), order);
+            return;
+        }
+        if (live.migrating() && (!order.kills() || order.waits())) {
             // The guest may be at the target already, so that is not killed. It is asked when the move is over.
             store(turn, live.vm(), order);
             LiveMigrations.cancel(turn, live);
@@ -112,6 +130,9 @@ public final class Shutdowns {
             return;
         }
         Shutdown order = of(turn, run);
+        if (stop == null && order != null && order.waits()) {
+            return;
+        }
         boolean restarts = order != null && order.restarts();
         if (vm != null
                 && order != null
@@ -139,12 +160,12 @@ public final class Shutdowns {
         }
     }
 
-    /** An order that never kills waits for the end of this VM's live move. */
+    /** An order that never kills, or whose turn has not come, waits for the end of this VM's live move. */
     static boolean awaitsMove(StepDraft turn, VmId id) {
         Vm vm = turn.findVm(id);
         if (vm == null
                 || vm.shutdown() == null
-                || vm.shutdown().kills()
+                || (vm.shutdown().kills() && !vm.shutdown().waits())
                 || vm.shutdown().restarts()) {
             return false;
         }
@@ -189,7 +210,7 @@ public final class Shutdowns {
         return vm.requested() == RequestedState.STOPPED || vm.requested() == RequestedState.DISABLED;
     }
 
-    private static boolean stillWanted(StepDraft turn, Vm vm, Placement run, Shutdown order) {
+    static boolean stillWanted(StepDraft turn, Vm vm, Placement run, Shutdown order) {
         Recovery recovery = turn.recoveries.get(vm.id());
         return off(vm)
                 || (recovery != null && recovery.failover() != null)
@@ -245,7 +266,7 @@ public final class Shutdowns {
             if (order.forWork()) {
                 leftLive(turn, run.vm());
             } else {
-                store(turn, run.vm(), new Shutdown(next, order.graceMillis(), false, false, 0));
+                store(turn, run.vm(), order.withRun(next).since(0));
             }
             HostWork frozen = turn.frozenWith(run.vm());
             if (frozen != null) {

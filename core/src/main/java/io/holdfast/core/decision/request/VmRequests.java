@@ -18,6 +18,7 @@ import io.holdfast.core.decision.recovery.Recoveries;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.decision.recovery.Shutdowns;
+import io.holdfast.core.decision.recovery.StartRanks;
 import io.holdfast.core.guests.Generations;
 import io.holdfast.core.health.MachineVersions;
 import io.holdfast.core.inventory.HostId;
@@ -222,7 +223,10 @@ final class VmRequests {
             turn.put(vm.withRequested(RequestedState.STOPPED));
         }
         FenceRequests.stopped(turn, vm.id());
-        halt(turn, vm, atOnce ? 0 : stop.graceMillis(), stop.kills());
+        Shutdown.Sequence sequence = atOnce || stop.sequence().isEmpty()
+                ? null
+                : new Shutdown.Sequence(stop.sequence(), new StartRanks(turn.stored()).rank(vm.id()), true);
+        halt(turn, vm, atOnce ? 0 : stop.graceMillis(), stop.kills(), sequence);
         return null;
     }
 
@@ -230,7 +234,8 @@ final class VmRequests {
      * Stops what runs, or, while HA is frozen, when it resumes; its recovery, if any, is over. The placement stays live
      * until its end is proven.
      */
-    private static void halt(StepDraft turn, Vm vm, int graceMillis, boolean kills) {
+    private static void halt(
+            StepDraft turn, Vm vm, int graceMillis, boolean kills, Shutdown.@Nullable Sequence sequence) {
         RunEnds.drop(turn, vm.id(), Message.WHY_STOPPED_BY_OPERATOR);
         Placement live = turn.live(vm.id());
         if (live != null && turn.haFrozen()) {
@@ -239,7 +244,7 @@ final class VmRequests {
             turn.tell(Message.VM_STOPPING, About.of(live.host(), vm.id()), vm.name(), turn.name(live.host()));
         }
         if (live != null) {
-            Shutdowns.asked(turn, live, graceMillis, kills);
+            Shutdowns.asked(turn, live, graceMillis, kills, sequence);
         }
     }
 
@@ -289,7 +294,7 @@ final class VmRequests {
             case STARTED -> wantRunning(turn, vm, asked);
             case STOPPED, DISABLED -> {
                 if (changed) {
-                    halt(turn, vm, vm.ha().shutdownGraceMillis(), vm.ha().mayPowerOff());
+                    halt(turn, vm, vm.ha().shutdownGraceMillis(), vm.ha().mayPowerOff(), null);
                 }
             }
             case IGNORED -> RunEnds.drop(turn, vm.id(), Message.WHY_NOT_REQUESTED, Phrase.STATE_IGNORED.asArgument());
