@@ -28,6 +28,8 @@ export const elsewhere = {
   "HostNetworks PUT /clusters/{cluster}/host-networks": "needs hosts from the ISO: network/pages.test.tsx",
   "IsolationDialog POST /hosts/{host}/confirm-isolation": "needs a dead host: hostActions.test.tsx",
   "Unverified POST /vms/{vm}/actions/accept": "needs a restored manager: Unverified.test.tsx",
+  "Approvals POST /approvals/{approval}/actions/approve": "needs the four-eyes rule: Approvals.test.tsx",
+  "Approvals DELETE /approvals/{approval}": "needs the four-eyes rule: Approvals.test.tsx",
 };
 
 /** Files that send requests past the typed client, and what they send. */

@@ -8,6 +8,7 @@ import { Sentence } from "../common/Sentence";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { ApprovalButtons, useApprovals } from "./Approvals";
 import { ObjectLink } from "./ObjectLink";
 import { SilenceDialog } from "./SilenceDialog";
 import { WriteButton } from "./WriteButton";
@@ -35,6 +36,7 @@ export function ActiveAlarms() {
     refetchInterval: refreshMillis,
   });
   const { items = [], total = 0 } = overview.data ?? {};
+  const approvals = useApprovals().data;
   const isOpen = (alarm: Alarm) => alarm.mayChange && !alarm.acknowledgement;
   const chosen = items.filter((alarm) => isOpen(alarm) && selected.some(({ id }) => id === alarm.id));
   const columns: TableColumnsType<Alarm> = [
@@ -62,8 +64,15 @@ export function ActiveAlarms() {
       title: words.t("alarms.actions"),
       key: "actions",
       align: "right",
-      render: (_, alarm) =>
-        alarm.mayChange ? (
+      render: (_, alarm) => {
+        const approval = approvals?.find((each) => alarm.id.endsWith(each.alarm));
+        if (approval)
+          return (
+            <div className="alarm-buttons">
+              <ApprovalButtons approval={approval} />
+            </div>
+          );
+        return alarm.mayChange ? (
           <div className="alarm-buttons">
             {alarm.acknowledgement ? (
               <WriteButton label={words.t("alarms.unacknowledge")} write={() => takeBack(alarm)} />
@@ -76,7 +85,8 @@ export function ActiveAlarms() {
               {words.t("alarms.silence")}
             </Button>
           </div>
-        ) : null,
+        ) : null;
+      },
     },
   ];
   return (

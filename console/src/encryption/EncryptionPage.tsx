@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Alert, Button } from "antd";
 import { useState } from "react";
 import { Allowed } from "../access/Allowed";
+import { ApprovalButtons, useApprovals } from "../alarms/Approvals";
 import { client, type Schemas, unwrap } from "../api/client";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
@@ -75,6 +76,7 @@ function Panels({ keys }: { keys: Schemas["Encryption"] }) {
   const { t } = useWords();
   const formats = useFormats();
   const { state, keyServer: server, neededRecoveryKeys: needed } = keys;
+  const waiting = useApprovals().data?.filter(({ needsRecoveryKey }) => needsRecoveryKey);
   const time = (instant?: string) => instant && formats.dateTime(Date.parse(instant));
   const reach = server && (
     <Lit
@@ -85,6 +87,20 @@ function Panels({ keys }: { keys: Schemas["Encryption"] }) {
   );
   return (
     <div className="stack">
+      {waiting?.map((approval) => (
+        <Alert
+          key={approval.id}
+          type="warning"
+          showIcon
+          title={formats.text(approval.text)}
+          description={approval.settings.map(formats.text).join(" · ")}
+          action={
+            <div className="alarm-buttons">
+              <ApprovalButtons approval={approval} />
+            </div>
+          }
+        />
+      ))}
       {state === "off" ? <Alert type="info" showIcon title={t("keys.offMeans")} /> : null}
       {state === "locked" ? (
         <Alert

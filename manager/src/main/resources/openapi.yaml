@@ -12,7 +12,7 @@ info:
     Every operation but those with `x-role: open` needs a key (`Authorization: Bearer …`: a token, or root's on a management node) or the cookie of a session, with the role that `x-role` names: 401 without, 403 with too small a role.
     The role must be global, unless `x-scope` says that a role on a `cluster`, on a `folder`, or even on a `group` of VMs, is enough. Lists and the event stream then leave out everything else, and asking for it gives 404.
     Every write but the enrolment and those about sessions, accounts and tokens takes an `Idempotency-Key` header (any string up to 200 characters): the same key again gives the first answer again and no second effect.
-    With the setting `four-eyes=on`, whatever destroys data or weakens a proof is answered with 409 `second-person`, until another person with the role sends the same request, body included, within an hour. `docs/guides/accounts.md` lists these operations.
+    With the setting `four-eyes=on`, whatever destroys data or weakens a proof is answered with 409 `second-person`, until another person with the role approves it at `/approvals`, or sends the same request, body included, within an hour. `docs/guides/accounts.md` lists these operations.
     Root and its tokens count as neither, and get 409 `root-alone`. In an emergency root adds `?breakGlass=REASON`: the audit keeps the reason, and an alarm shows it.
     An answer that begins long work names its task, in the header `Holdfast-Task` and in the field `taskId`. Follow it at `/tasks/{task}`.
     Texts for people are `Text`: a message code, its arguments, and the sentence in both languages.
@@ -2871,6 +2871,45 @@ paths:
       responses:
         '204': {description: Done}
         default: {$ref: '#/components/responses/Problem'}
+  /approvals:
+    get:
+      operationId: listApprovals
+      x-role: viewer
+      x-scope: group
+      summary: The requests that wait for a second person. A caller without a global role sees their own, and those that they may approve.
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {type: object, required: [items], properties: {items: {type: array, items: {$ref: '#/components/schemas/Approval'}}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /approvals/{approval}:
+    parameters: [{name: approval, in: path, required: true, schema: {type: string}, description: Its id}]
+    delete:
+      operationId: rejectRequest
+      x-role: viewer
+      x-scope: group
+      summary: Reject a waiting request, or withdraw your own. To reject takes the role that the request needs.
+      responses:
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
+  /approvals/{approval}/actions/approve:
+    parameters: [{name: approval, in: path, required: true, schema: {type: string}, description: Its id}]
+    post:
+      operationId: approveRequest
+      x-role: viewer
+      x-scope: group
+      summary: Carry out another person's waiting request. That takes the role that the request needs. The answer is that of the request.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {type: object, properties: {recoveryKey: {type: string, description: Only where `needsRecoveryKey` is true}}}
+            examples:
+              usual: {value: {}}
+      responses:
+        '200': {description: Done, content: {application/json: {schema: {}}}}
+        '201': {description: Created, content: {application/json: {schema: {}}}}
+        '202': {description: Begun, content: {application/json: {schema: {}}}}
+        '204': {description: Done}
+        default: {$ref: '#/components/responses/Problem'}
   /silences:
     get:
       operationId: listSilences
@@ -5432,6 +5471,7 @@ components:
             status: {type: integer}
             code: {type: string, description: Of the refusal}
             request: {description: 'The body, without passwords and keys'}
+            requestedBy: {type: string, description: 'Under the four-eyes rule, the person whose request the actor has approved'}
             options: {type: array, items: {type: string}, description: The parameters of the query that were true}
             objects: {type: array, items: {$ref: '#/components/schemas/AuditObject'}, description: Those that were stored with it. Earlier releases stored none}
             changes:
@@ -5446,6 +5486,20 @@ components:
             leftOut: {type: integer, description: 'So many refusals before this entry were not kept, for there were too many'}
         previous: {type: string, description: Hash of the entry before}
         hash: {type: string}
+    Approval:
+      type: object
+      required: [id, by, at, until, text, settings, alarm, needsRecoveryKey, mayApprove, mayReject]
+      properties:
+        id: {type: string, description: It changes whenever the request does}
+        by: {type: string, description: The person who has asked}
+        at: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        text: {$ref: '#/components/schemas/Translations', description: 'Who asks for what, as a sentence'}
+        settings: {type: array, items: {$ref: '#/components/schemas/Translations'}, description: 'Each value of the request, without secrets'}
+        alarm: {type: string, description: The id of its alarm ends with this}
+        needsRecoveryKey: {type: boolean, description: The second person types the recovery key again}
+        mayApprove: {type: boolean}
+        mayReject: {type: boolean}
     AuditVerification:
       type: object
       required: [intact, entries, first, last, lastHash, broken, withoutKey]

@@ -1,6 +1,7 @@
 package io.holdfast.cli;
 
 import io.holdfast.cli.access.AccountCommands;
+import io.holdfast.cli.access.ApprovalCommands;
 import io.holdfast.cli.access.AuditCommands;
 import io.holdfast.cli.access.CertificateCommands;
 import io.holdfast.cli.access.DirectoryCommands;
@@ -196,6 +197,7 @@ public final class Main {
         commands.put("failover", () -> new FailoverCommands(root));
         commands.put("verify", () -> new VerifyCommand(root));
         commands.put("alarm", () -> new AlarmCommands(root));
+        commands.put("approval", () -> new ApprovalCommands(root));
         commands.put("threshold", () -> new ThresholdCommands(root));
         commands.put("notify", () -> new NotifyCommands(root));
         commands.put("ha", () -> new HaCommands(root));

@@ -186,15 +186,14 @@ record Features(
         // After all sources of alarms: one that is not listed yet would count as ended.
         AlarmDesk alarms = AlarmDesk.add(frame, story, management::status);
         NotifyFeature.add(frame, alarms);
-        if (settings.fourEyes()) {
-            FourEyesFeature.add(frame, people, backups.settings(), replicas, retention);
-        }
+        Gate gate = new Gate(frame.leadership(), leading::handingOver, frame.doorkeeper());
+        FourEyesFeature.add(frame, settings.fourEyes(), gate, people, backups, replicas, retention);
         RestServer server = new RestServer(
                 settings.listen(),
                 settings.names(),
                 frame.routes(),
                 screens::viewer,
-                new Gate(frame.leadership(), leading::handingOver, frame.doorkeeper()),
+                gate,
                 context -> metrics.answer(context, alarms::all),
                 settings.console(),
                 https(settings, frame.workers()));

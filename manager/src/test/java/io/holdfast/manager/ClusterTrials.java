@@ -204,6 +204,7 @@ final class ClusterTrials {
         trials.keep("silence", "/silences", "/items/0/id");
         trials.type("alarm silences", "$silence", "$host");
         trials.type("alarm unsilence $silence", "$silence");
+        trials.type("approval list");
         trials.type("alarm unacknowledge alarm-host-down", "alarm-host-down");
         trials.type("threshold set vm-cpu vm1 --limit 77 --lasting 10m", "vm1", "77");
         trials.type("threshold list", "snapshot-age", "vm1");

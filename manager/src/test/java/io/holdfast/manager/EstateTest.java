@@ -78,7 +78,7 @@ class EstateTest {
 
         List<String> story = List.of(
                 "root created the VM Payments DB",
-                "root changed Payments DB (vCPUs: 2)",
+                "root changed Payments DB (vCPUs: 1 → 2)",
                 "root renamed Payments DB to 支付 库",
                 "root deleted the VM 支付 库 with its disks");
         for (String name : List.of(id, "pay", "%E6%94%AF%E4%BB%98%20%E5%BA%93")) {
@@ -109,10 +109,24 @@ class EstateTest {
         assertThat(done("object=pay"))
                 .containsExactly(
                         "root created the VM Payments DB",
-                        "root changed 支付 库 (vCPUs: 2)",
+                        "root changed 支付 库 (vCPUs: 1 → 2)",
                         "root renamed pay to 支付 库",
                         "root deleted the VM 支付 库");
         assertThat(done("object=pay2")).contains("root changed Payments DB 2 (notes)");
+    }
+
+    @Test
+    void theAuditNamesATemplateAndTheBirthOfWhatIsDeployedFromIt() {
+        addVm("base", "Base");
+        for (int more = 0; more < 4; more++) {
+            send("POST", "/vms/base/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
+        }
+        send("POST", "/volumes", "{'datastore': 'shared', 'name': 'gold', 'templateOf': 'base'}");
+        await().until(() -> texts("/volumes", "/stage").stream().allMatch("ready"::equals));
+        send("POST", "/vms", "{'name': 'web04', 'template': 'gold', 'customization': {}}");
+
+        assertThat(done("object=gold")).contains("root made the template gold of Base");
+        assertThat(done("object=web04")).containsExactly("root deployed web04 from the template gold");
     }
 
     @Test

@@ -121,6 +121,8 @@ class EveryCommandTest {
     void everyCommandHasATrial() throws Exception {
         List<String> commands = commandLine.commands();
         Set<String> tried = new HashSet<>(TYPED_IN_THE_LAB.keySet());
+        // These need a waiting request, so FourEyesTest types them.
+        tried.addAll(List.of("approval approve", "approval reject"));
         Stream.of(dailyWork(), VmTrials.fromVsphere(), SiteCommandsTest.trials())
                 .flatMap(trials -> trials.lines().stream())
                 .forEach(line -> commands.stream()

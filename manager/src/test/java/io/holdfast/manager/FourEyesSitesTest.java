@@ -57,9 +57,9 @@ class FourEyesSitesTest {
         return ask(token, "POST", plan + "/actions/failover", "{'confirm': '" + plan + "'" + more + "}");
     }
 
-    /** The second person types what the alarm shows. */
+    /** The second person types the same command. */
     private void agree(String command) throws Exception {
-        assertThat(site.get("/alarms").toString()).contains("holdfast " + command);
+        assertThat(site.get("/alarms").toString()).contains("alarm-second-person");
         var said = commandLine.run(
                 site.agents.clock,
                 Map.of(

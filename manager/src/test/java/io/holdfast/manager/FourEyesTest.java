@@ -3,10 +3,13 @@ package io.holdfast.manager;
 import static io.holdfast.manager.OnTheClock.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.BuiltCommandLine.Said;
 import io.holdfast.manager.RestClient.Answer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -193,7 +196,7 @@ class FourEyesTest {
         vm("gone");
         Said waits = type(firstToken, "vm delete gone --disks");
         assertThat(waits.code()).as("%s", waits).isEqualTo(4);
-        assertThat(waits.err()).contains("Nothing was done yet", "holdfast vm delete gone --disks");
+        assertThat(waits.err()).contains("Nothing was done yet", "delete the VM gone with its disks");
         assertThat(type(secondToken, "vm delete gone").code())
                 .as("that is another request")
                 .isEqualTo(4);
@@ -202,27 +205,152 @@ class FourEyesTest {
         assertThat(root.get("/volumes/gone-disk0").status()).isEqualTo(404);
     }
 
+    /** Sends a request that must wait, and returns its entry in the second person's list. */
+    private static JsonNode held(String request, @Nullable String body) {
+        Answer answer = ask(first, request, body);
+        assertThat(answer.code()).isEqualTo(WAITS);
+        String detail = answer.body().path("detail").asText();
+        return second.get("/approvals")
+                .items()
+                .valueStream()
+                .filter(each -> detail.contains(each.path("id").asText()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Answer approve(RestClient who, JsonNode approval, @Nullable String body) {
+        return ask(who, "POST /approvals/" + approval.path("id").asText() + "/actions/approve", body);
+    }
+
     @Test
-    void secondPersonTypesWhatTheAlarmShows() throws Exception {
+    void secondPersonReadsTheRequestAndApprovesItAndTheAuditNamesBoth() throws Exception {
+        vm("read");
+        String id = root.get("/vms/read").body().path("id").asText();
+        JsonNode approval = held("DELETE /vms/" + id + "?disks=true", null);
+        assertThat(approval.at("/text/zh").asText()).startsWith("li.na 申请").contains("read");
+        assertThat(root.get("/alarms").items().findValuesAsText("id"))
+                .anyMatch(alarm -> alarm.endsWith(approval.path("alarm").asText()));
+        assertThat(type(secondToken, "approval list").out())
+                .contains("li.na asks to delete the VM read with its disks");
+        assertThat(approve(first, approval, null).code()).isEqualTo("approval-own");
+        assertThat(approve(root, approval, null).code()).isEqualTo("root-alone");
+
+        Said agreed =
+                type(secondToken, "approval approve " + approval.path("id").asText());
+
+        assertThat(agreed.code()).as("%s", agreed).isZero();
+        assertThat(root.get("/volumes/read-disk0").status()).isEqualTo(404);
+        assertThat(approve(second, approval, null).code()).isEqualTo("approval-unknown");
+        assertThat(root.get("/audit?object=read").items().findValuesAsText("en"))
+                .contains(
+                        "li.na asked for approval to delete the VM read with its disks",
+                        "wang deleted the VM read with its disks, approving the request of li.na");
+    }
+
+    @Test
+    void approvalShowsWhatChangesAndCarriesOutExactlyThat() {
+        done(
+                first,
+                "PUT /backup-policies/read",
+                "{'repository': 'nas', 'tag': 'none', 'keepLast': 30, 'keepYearly': 7}");
+        String fewer = "{'repository': 'nas', 'tag': 'none', 'keepLast': 6}";
+        assertThat(first.putNew("/backup-policies/read", fewer).code()).isEqualTo("name-taken");
+        JsonNode approval = held("PUT /backup-policies/read", fewer);
+        assertThat(approval.path("settings").findValuesAsText("en"))
+                .containsExactly("latest backups kept: 30 → 6", "yearly backups kept: 7 → 0");
+        assertThat(approve(second, approval, null).body().path("keepLast").asInt())
+                .isEqualTo(6);
+
+        JsonNode bmc = held(
+                "PATCH /hosts/host2",
+                "{'bmc': {'address': '10.0.9.8', 'username': 'admin', 'password': 'top-secret'}}");
+        assertThat(bmc.path("settings").findValuesAsText("en")).contains("BMC address: 10.0.9.8", "BMC password: …");
+    }
+
+    @Test
+    void approvalIsForWhatWasSeenAndNeedsTheRole() throws Exception {
+        vm("seen");
+        vm("unseen");
+        JsonNode plain = held("DELETE /vms/seen", null);
+        JsonNode changed = held("DELETE /vms/seen?keepFirmware=true", null);
+        assertThat(approve(second, plain, null).code()).isEqualTo("approval-unknown");
+        assertThat(ask(second, "DELETE /vms/seen?keepFirmware=false", null).code())
+                .isEqualTo(WAITS);
+        for (String role : List.of("viewer", "operator@default/other")) {
+            String name = role.substring(0, 6);
+            String token = ask(root, "POST /tokens", "{'name': '" + name + "', 'roles': ['" + role + "']}")
+                    .body()
+                    .path("token")
+                    .asText();
+            try (RestClient other = new RestClient(root.manager.restPort(), token)) {
+                assertThat(other.get("/approvals").items().findValuesAsText("mayReject"))
+                        .doesNotContain("true");
+                assertThat(ask(other, "DELETE /approvals/" + changed.path("id").asText(), null)
+                                .status())
+                        .isEqualTo(role.equals("viewer") ? 403 : 404);
+            }
+        }
+        done(root, "POST /accounts", "{'name': 'zhao', 'roles': ['operator'], 'password': 'correct horse battery'}");
+        String cookie = ask(root, "POST /session", "{'name': 'zhao', 'password': 'correct horse battery'}")
+                .headers()
+                .firstValue("Set-Cookie")
+                .orElseThrow();
+        try (RestClient operator = new RestClient(root.manager.restPort(), cookie.split("[=;]", -1)[1])) {
+            assertThat(approve(operator, held("DELETE /hosts/host2", null), null)
+                            .code())
+                    .isEqualTo("role-missing");
+        }
+        done(first, "PATCH /vms/seen", "{'name': 'renamed'}");
+        done(first, "PATCH /vms/unseen", "{'name': 'seen'}");
+        assertThat(approve(second, changed, null).code()).isEqualTo("approval-outdated");
+        assertThat(type(secondToken, "approval reject " + changed.path("id").asText())
+                        .code())
+                .isZero();
+        assertThat(approve(second, changed, null).code()).isEqualTo("approval-unknown");
+        assertThat(root.get("/vms/seen").status()).isEqualTo(200);
+    }
+
+    @Test
+    void secondPersonTypesTheRecoveryKeyAgain() throws Exception {
+        JsonNode made = ask(first, "POST /encryption/recovery-key", null).body();
+        String key = made.path("recoveryKey").asText();
+        JsonNode approval = held("PUT /encryption/recovery-key", "{'recoveryKey': '" + key + "'}");
+        assertThat(approval.toString()).contains(made.path("id").asText()).doesNotContain(key);
+        String other = ask(second, "POST /encryption/recovery-key", null)
+                .body()
+                .path("recoveryKey")
+                .asText();
+        assertThat(approve(second, approval, null).code()).isEqualTo("field-required");
+        assertThat(approve(second, approval, "{'recoveryKey': '" + other + "'}").code())
+                .isEqualTo("approval-other-key");
+
+        Path file = Files.writeString(home.resolve("saved-key"), key.toLowerCase(Locale.ROOT));
+        Said agreed =
+                type(secondToken, "approval approve " + approval.path("id").asText() + " --file " + file);
+
+        assertThat(agreed.code()).as("%s", agreed).isZero();
+        assertThat(root.get("/encryption").body().path("recoveryKeyId")).isEqualTo(made.path("id"));
+    }
+
+    @Test
+    void secondPersonMayAlsoTypeTheSameCommand() throws Exception {
         vm("planned");
         done(first, "PUT /vms/planned/snapshot-plan", "{'everyMinutes': 1440, 'keep': 7}");
         done(first, "PUT /backup-policies/typed", "{'repository': 'nas', 'tag': 'none', 'keepLast': 30}");
-        List<Answer> waiting = List.of(
-                ask(first, "PUT /vms/planned/snapshot-plan", "{'everyMinutes': 120, 'keep': 2}"),
-                ask(
-                        first,
-                        "PUT /backup-policies/typed",
-                        "{'repository': 'nas', 'tag': 'none', 'keepLast': 30, 'everyHours': 2, 'timeZone': 'Asia/Shanghai', 'bytesPerSecond': 2097152}"),
-                ask(first, "POST /clusters/default/actions/release-brake", "{}"),
-                ask(
-                        first,
-                        "POST /hosts/host1/confirm-isolation",
-                        "{'host': 'host1', 'reason': 'both feeds pulled', 'operator': 'Li'}"));
-        for (Answer answer : waiting) {
-            assertThat(answer.code()).isEqualTo(WAITS);
-            String command = answer.body().path("detail").asText().split("\"")[1];
-            assertThat(root.get("/alarms").body().toString()).contains(command);
-            Said said = type(secondToken, command.substring("holdfast ".length()));
+        held("PUT /vms/planned/snapshot-plan", "{'everyMinutes': 120, 'keep': 2}");
+        held(
+                "PUT /backup-policies/typed",
+                "{'repository': 'nas', 'tag': 'none', 'keepLast': 30, 'everyHours': 2, 'timeZone': 'Asia/Shanghai'}");
+        held("POST /clusters/default/actions/release-brake", "{}");
+        held(
+                "POST /hosts/host1/confirm-isolation",
+                "{'host': 'host1', 'reason': 'both feeds pulled', 'operator': 'Li'}");
+        for (String command : List.of(
+                "snapshot plan planned --hours 2 --keep 2",
+                "vm-backup-policy set typed --every-hours 2 --time-zone Asia/Shanghai",
+                "cluster release-brake default",
+                "host confirm-isolation host1 --confirm host1 --reason 'both feeds pulled'")) {
+            Said said = type(secondToken, command);
             assertThat(said.err()).as(command).doesNotContain("two people");
             assertThat(said.code()).as("%s: %s", command, said).isEqualTo(command.contains("isolation") ? 4 : 0);
         }

@@ -217,7 +217,7 @@ class RolesTest {
             assertThat(second.send("DELETE", "/hosts/beta", null).code())
                     .as("another host")
                     .isEqualTo("second-person");
-            assertThat(root.get("/alarms").body().toString()).contains("li.na", "holdfast host remove alpha");
+            assertThat(root.get("/alarms").body().toString()).contains("li.na", "remove the host alpha");
             assertThat(second.send("DELETE", "/hosts/alpha", null).status()).isEqualTo(204);
             assertThat(root.get("/alarms").items()).as("that of beta").hasSize(1);
             assertThat(root.send("DELETE", "/hosts/beta", null).code())

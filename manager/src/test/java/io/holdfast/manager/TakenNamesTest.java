@@ -1,15 +1,59 @@
 package io.holdfast.manager;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Adding never replaces. A plain PUT still does. */
 class TakenNamesTest extends BackupRoutesRig {
+    /** What creates something that has no name of the caller's choice, or is tried in another test. */
+    private static final Map<String, String> NOT_SENT_TWICE = Map.ofEntries(
+            entry("PUT /clusters/{cluster}/rules/{rule}", "repeatedRequestGetsItsAnswerAgain"),
+            entry("PUT /waves/{wave}", "WaveTest"),
+            entry("POST /session/passkeys", "a name is only a note, and replaces nothing"),
+            entry("POST /session/second-factor", "no name"),
+            entry("POST /accounts/{account}/link", "no name"),
+            entry("POST /hosts/{host}/enrolment", "no name"),
+            entry("POST /vms/{vm}/disk-exports", "no name"),
+            entry("POST /vms/{vm}/screen", "no name"),
+            entry("POST /vms/{vm}/console", "no name"),
+            entry("POST /silences", "no name"),
+            entry("POST /tasks", "no name"),
+            entry("POST /clusters/{cluster}/selftest", "no name"),
+            entry("POST /clusters/{cluster}/drill-schedules", "no name"),
+            entry("POST /management/spares", "the machine has its own name"),
+            entry("POST /approvals/{approval}/actions/approve", "it carries out another route"));
+
+    private final List<String> sentTwice = new ArrayList<>();
+
+    /** The second body differs, and must change nothing of what the list shows. */
+    private void createTwice(String path, String list, String first, String second) {
+        sentTwice.add("POST " + path);
+        RestClient.Answer made = manager.post(path, first.replace('\'', '"'));
+        assertThat(made.status()).as("%s: %s", path, made.body()).isIn(201, 202);
+        int count = manager.get(list).items().size();
+        RestClient.Answer refused = manager.post(path, second.replace('\'', '"'));
+        assertThat(refused.status()).as("%s: %s", path, refused.body()).isIn(409, 422);
+        assertThat(refused.body().path("detail").asText()).as(path).containsAnyOf("taken", "already", "twice");
+        assertThat(manager.get(list).items().size()).as(path).isEqualTo(count);
+    }
+
+    private void createTwice(String path, String first, String second) {
+        createTwice(path, path, first, second);
+    }
+
     private void addTwice(String path, String first, String second) {
+        sentTwice.add("PUT " + path);
         RestClient.Answer made = manager.putNew(path, first);
         assertThat(made.status()).as("%s: %s", path, made.body()).isIn(200, 202);
         RestClient.Answer refused = manager.putNew(path, second);
@@ -34,6 +78,78 @@ class TakenNamesTest extends BackupRoutesRig {
         addTwice("/peer-sites/west", site, site);
         addTwice("/clusters/default/services/pay", service, service);
         addTwice("/clusters/default/switches/vms", "{'uplinks': ['eno3']}", "{'uplinks': ['eno4']}");
+
+        String person = "{'name': 'twin', 'roles': ['%s']}";
+        String volume = "{'name': 'twin', 'datastore': 'shared', 'sizeBytes': %d}";
+        String vm = "{'name': 'twin', 'cpuCores': %d, 'memoryBytes': 67108864, 'boot': {'kernel': '/k'}}";
+        String host = "{'name': 'twin', 'address': '10.0.0.%d'}";
+        String datastore = "{'name': 'twin', 'sharedPath': {'path': '/srv/%s'}}";
+        String card = "{'network': 'business', 'mac': '52:54:00:12:34:56'}";
+        String disk = "{'datastore': 'shared', 'volume': 'twin'}";
+        createTwice("/accounts", person.formatted("viewer"), person.formatted("operator"));
+        String token = person.replace("twin", "program");
+        createTwice("/tokens", token.formatted("viewer"), token.formatted("operator"));
+        createTwice("/folders", "{'name': 'twin'}", "{'name': 'twin', 'quota': {'vms': 1}}");
+        createTwice("/volumes", volume.formatted(1 << 20), volume.formatted(2 << 20));
+        createTwice("/vms", vm.formatted(1), vm.formatted(2));
+        createTwice("/vms/web/nics", "/vms", card, card);
+        createTwice("/vms/web/snapshots", "{'name': 'twin'}", "{'name': 'twin', 'description': 'other'}");
+        createTwice("/vms/web/disks", "/volumes", disk, disk);
+        createTwice("/hosts", host.formatted(71), host.formatted(72));
+        createTwice("/datastores", datastore.formatted("one"), datastore.formatted("two"));
+        createTwice("/clusters", "{'name': 'twin'}", "{'name': 'twin', 'startsPerHost': 1}");
+
+        assertThat(DOCUMENT.operations().stream()
+                        .filter(TakenNamesTest::creates)
+                        .map(ApiDocument.Operation::name)
+                        .filter(name -> !NOT_SENT_TWICE.containsKey(name))
+                        .filter(name -> sentTwice.stream()
+                                .noneMatch(sent -> sent.matches(name.replaceAll("\\{\\w+}", "[^/]+")))))
+                .as("operations that create something, and were not sent twice")
+                .isEmpty();
+    }
+
+    private static boolean creates(ApiDocument.Operation operation) {
+        return operation.name().matches("PUT .*}")
+                || (operation.described().get("responses") instanceof Map<?, ?> answers && answers.containsKey("201"));
+    }
+
+    @Test
+    void twoClustersThatAddOneNameAtOnceDoNotBothGetIt() throws Exception {
+        send(201, "POST", "/clusters", "{'name': 'branch'}");
+        String vm =
+                "{'name': 'vm%d', 'cluster': '%s', 'cpuCores': 1, 'memoryBytes': 67108864, 'boot': {'kernel': '/k'}}";
+        try (ExecutorService people = Executors.newFixedThreadPool(2)) {
+            for (int round = 0; round < 20; round++) {
+                List<Callable<Integer>> both = new ArrayList<>();
+                for (String in : List.of("default", "branch")) {
+                    String body = vm.formatted(round, in).replace('\'', '"');
+                    both.add(() -> manager.post("/vms", body).status());
+                }
+                assertThat(people.invokeAll(both)).map(Future::resultNow).containsExactlyInAnyOrder(201, 409);
+            }
+        }
+    }
+
+    @Test
+    void aRefusalNamesTheClusterOfWhatItCannotUse() {
+        send(201, "POST", "/clusters", "{'name': 'branch'}");
+        send(201, "POST", "/hosts", "{'name': 'far', 'cluster': 'branch', 'address': '10.0.0.71'}");
+        assertThat(send(404, "POST", "/vms/web/actions/move", "{'host': 'far'}").toString())
+                .contains("The host far belongs to the cluster branch");
+        assertThat(send(404, "POST", "/vms", "{'name': 'copy', 'cluster': 'branch', 'copyOf': 'web'}")
+                        .toString())
+                .contains("The virtual machine web belongs to the cluster default");
+        assertThat(send(
+                                404,
+                                "POST",
+                                "/volumes",
+                                "{'name': 'v', 'cluster': 'branch', 'datastore': 'shared', 'sizeBytes': 512}")
+                        .toString())
+                .contains("The datastore shared belongs to the cluster default");
+        assertThat(send(404, "POST", "/vms", "{'name': 'copy', 'copyOf': 'none'}")
+                        .toString())
+                .contains("There is no virtual machine none");
     }
 
     @Test

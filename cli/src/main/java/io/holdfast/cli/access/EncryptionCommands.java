@@ -129,7 +129,7 @@ public final class EncryptionCommands implements Runnable {
                         String.join(", ", now.neededRecoveryKeys()));
     }
 
-    private JsonNode recoveryKey(Session session, @Nullable Path file) throws IOException {
+    JsonNode recoveryKey(Session session, @Nullable Path file) throws IOException {
         String key = file == null ? LoginCommand.ask(session.words().of("encryption.ask"), true) : root.text(file);
         if (key.isBlank()) {
             throw root.wrong("the recovery key is empty; type it, or name its file with --file");

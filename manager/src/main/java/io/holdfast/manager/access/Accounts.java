@@ -387,6 +387,14 @@ public final class Accounts {
                 .filter(reminder -> !reminder.ended(wallMillis.getAsLong()));
     }
 
+    /** The reminders that last. */
+    List<Reminder> reminders() {
+        long now = wallMillis.getAsLong();
+        return known().reminders().values().stream()
+                .filter(reminder -> !reminder.ended(now))
+                .toList();
+    }
+
     /** Alarms of all reminders that last; while the database is away, as far as they were known. */
     public List<Alarm> alarms() {
         long now = wallMillis.getAsLong();

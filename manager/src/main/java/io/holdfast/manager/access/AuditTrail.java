@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -121,6 +122,7 @@ public final class AuditTrail {
      * @param code of the refusal, or empty
      * @param objects that path and body name, as they are called before the request
      * @param options the parameters of the query that are true
+     * @param requestedBy whose request the actor has approved; empty: nobody's. It is known only during the request
      */
     public record Deed(
             String actor,
@@ -132,9 +134,25 @@ public final class AuditTrail {
             int status,
             String code,
             List<Api.AuditObject> objects,
-            List<String> options) {
+            List<String> options,
+            Supplier<String> requestedBy) {
         public Deed {
             roles = List.copyOf(roles);
+        }
+
+        /** A deed of one person. */
+        public Deed(
+                String actor,
+                List<String> roles,
+                String from,
+                String operation,
+                String path,
+                byte[] body,
+                int status,
+                String code,
+                List<Api.AuditObject> objects,
+                List<String> options) {
+            this(actor, roles, from, operation, path, body, status, code, objects, options, () -> "");
         }
     }
 
@@ -234,6 +252,9 @@ public final class AuditTrail {
         if (deed.body().length > 0) {
             content.set("request", withoutSecrets(deed.body()));
         }
+        if (!deed.requestedBy().get().isEmpty()) {
+            content.put("requestedBy", deed.requestedBy().get());
+        }
         deed.options().forEach(option -> content.withArrayProperty("options").add(option));
         Set<Api.AuditObject> objects = new LinkedHashSet<>(deed.objects());
         changes.stream()
@@ -272,6 +293,11 @@ public final class AuditTrail {
                 }
             }
         }
+    }
+
+    /** Returns a copy with all of its fields, as people may see them. */
+    public static JsonNode withoutSecrets(JsonNode fields) {
+        return shown(fields.deepCopy());
     }
 
     /** A request's body as people may see it. */

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where the setting {@code four-eyes} is on, what destroys data or weakens a proof is done only when two people have
- * asked for the same. The first one's request raises an alarm, which tells the others what to type. Root is no person,
- * for an administrator with root's password would be both. In an emergency root can break the glass, and everybody is
- * told.
+ * asked for the same. The first one's request raises an alarm, which the second one approves or repeats. Root is no
+ * person, for an administrator with root's password would be both. In an emergency root can break the glass, and
+ * everybody is told.
  */
 public final class FourEyes {
     /** For so long the first request waits for the second. */
@@ -54,15 +54,17 @@ public final class FourEyes {
      * Whether it may be done now. Each yes counts once.
      *
      * @param subject equal only for two requests that ask for the same
-     * @param command that does it, for people
+     * @param deed what it does, as an argument of a sentence
+     * @param sealedRequest is kept for the second person
      * @param emergency why root has to act alone; empty: no reason is given
      */
-    public synchronized Verdict agree(Caller caller, String subject, String command, String emergency)
+    public synchronized Verdict agree(
+            Caller caller, String subject, String deed, String sealedRequest, String emergency)
             throws DeposedException {
         String person = signIn.owner(caller);
         long now = wallMillis.getAsLong();
         if (caller.equals(Caller.ROOT) && !emergency.isEmpty()) {
-            Alarm broken = new Alarm(Message.ALARM_GLASS_BROKEN, subject, List.of(command, emergency), now);
+            Alarm broken = new Alarm(Message.ALARM_GLASS_BROKEN, subject, List.of(deed, emergency), now);
             accounts.remind(new Reminder(broken, person, now + BROKEN_SHOWN.toMillis()));
             changed.accept(broken, true);
             return new Verdict.Go(null);
@@ -70,16 +72,38 @@ public final class FourEyes {
         if (person.equals(Caller.ROOT.name())) {
             return new Verdict.NoPerson();
         }
-        Alarm alarm = new Alarm(Message.ALARM_SECOND_PERSON, subject, List.of(person, command), now);
+        Alarm alarm = new Alarm(Message.ALARM_SECOND_PERSON, subject, List.of(person, deed), now);
         Reminder first = accounts.reminder(alarm).orElse(null);
         if (first != null && !first.by().equals(person)) {
             accounts.settle(first);
             changed.accept(first.alarm(), false);
             return new Verdict.Go(first);
         }
-        accounts.remind(new Reminder(alarm, person, now + PATIENCE.toMillis()));
+        accounts.remind(new Reminder(alarm, person, now + PATIENCE.toMillis(), sealedRequest));
         changed.accept(alarm, true);
         return new Verdict.Waits();
+    }
+
+    /** The person whom a caller counts as: a token counts as its maker. */
+    public String person(Caller caller) {
+        return signIn.owner(caller);
+    }
+
+    /** Returns the requests that wait and can be approved. Those of release 0.4.0 can only be repeated. */
+    public List<Reminder> waiting() {
+        return accounts.reminders().stream()
+                .filter(reminder -> !reminder.sealedRequest().isEmpty())
+                .toList();
+    }
+
+    /** Ends the wait of exactly this request. False: somebody else has ended or changed it. */
+    public synchronized boolean take(Reminder first) throws DeposedException {
+        if (accounts.reminder(first.alarm()).filter(first::equals).isEmpty()) {
+            return false;
+        }
+        accounts.settle(first);
+        changed.accept(first.alarm(), false);
+        return true;
     }
 
     /** What the two agreed to was refused. So the first one's yes counts again, for the rest of its hour. */

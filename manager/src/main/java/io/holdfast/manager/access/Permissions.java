@@ -75,6 +75,9 @@ public final class Permissions {
             operator          PUT    /alarms/{alarm}/acknowledgement                 group    one
             operator          DELETE /alarms/{alarm}/acknowledgement                 group    one
             viewer            GET    /silences                                       group
+            viewer            GET    /approvals                                      group
+            viewer            POST   /approvals/{approval}/actions/approve           group    one
+            viewer            DELETE /approvals/{approval}                           group    one
             operator          POST   /silences                                       group    one
             operator          DELETE /silences/{silence}                             group    one
             viewer            GET    /thresholds                                     group

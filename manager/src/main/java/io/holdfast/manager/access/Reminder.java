@@ -12,12 +12,17 @@ import java.util.stream.Collectors;
  * An alarm about something that somebody did or wants to do. Time ends it.
  *
  * @param by the account, or root
+ * @param sealedRequest what waits for a second person; empty: nothing
  */
-public record Reminder(Alarm alarm, String by, long endsWallMillis) {
+public record Reminder(Alarm alarm, String by, long endsWallMillis, String sealedRequest) {
     private static final Duration ROLE_SHOWN = Duration.ofDays(1);
 
     /** What an operator may do is given too often to be worth an alarm. */
     private static final List<Role> WATCHED = List.of(Role.ADMINISTRATOR, Role.AUDITOR);
+
+    Reminder(Alarm alarm, String by, long endsWallMillis) {
+        this(alarm, by, endsWallMillis, "");
+    }
 
     /**
      * Somebody gets the means to act with rights that he lacks: he gives them to another account, or can sign in as one

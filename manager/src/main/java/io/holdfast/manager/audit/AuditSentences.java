@@ -1,6 +1,8 @@
 package io.holdfast.manager.audit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.api.Api;
+import io.holdfast.manager.problem.AccessProblem;
 import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import java.io.IOException;
@@ -54,22 +56,68 @@ public final class AuditSentences {
 
     /** @param objects as {@link AuditObjects#of} gives them */
     public static Api.Translations of(Api.AuditEntry entry, List<Api.AuditObject> objects) {
-        Facts facts = new Facts(entry.details(), objects);
-        Api.Translations own = phrase(entry.details().operation(), facts);
-        Api.Translations deed = own == null ? general(entry.details(), facts) : own;
-        String actor = entry.actor();
-        return switch (entry.outcome()) {
-            case "done" -> said(AuditText.DONE, Words.verbatim(actor), new Words("", past(deed.en()), deed.zh()));
-            case "begun" -> said(AuditText.BEGUN, Words.verbatim(actor), new Words("", deed.en(), deed.zh()));
-            default -> said(AuditText.TRIED, Words.verbatim(actor), new Words("", deed.en(), deed.zh()));
+        Api.AuditEntry.Details details = entry.details();
+        Words deed = deed(details, objects);
+        Words actor = Words.verbatim(entry.actor());
+        Words sentence = switch (entry.outcome()) {
+            case "done" -> AuditText.DONE.of(actor, new Words("", past(deed.english()), deed.chinese()));
+            case "begun" -> AuditText.BEGUN.of(actor, deed);
+            default ->
+                (details.code().equals(AccessProblem.SECOND_PERSON.code()) ? AuditText.ASKED : AuditText.TRIED)
+                        .of(actor, deed);
         };
+        return details.hasRequestedBy()
+                ? said(AuditText.APPROVING, sentence, Words.verbatim(details.requestedBy()))
+                : sentence.text().text();
+    }
+
+    /** Returns what a request does, in words that can follow "tried to". */
+    public static Words deed(Api.AuditEntry.Details details, List<Api.AuditObject> objects) {
+        Facts facts = new Facts(details, objects, false);
+        Api.Translations own = phrase(details.operation(), facts);
+        Api.Translations deed = own == null ? general(details, facts) : own;
+        return new Words("", deed.en(), deed.zh());
+    }
+
+    /**
+     * Returns each value of a request with its name for people. Unlike a sentence of the audit, this leaves none out.
+     *
+     * @param former the present values, as far as they are known. A value that stays is not listed
+     */
+    public static List<Words> settings(JsonNode request, JsonNode former) {
+        List<Words> all = new ArrayList<>();
+        addSettings(all, "", request, former);
+        return all;
+    }
+
+    private static void addSettings(List<Words> all, String name, JsonNode value, JsonNode former) {
+        if (value.isObject()) {
+            value.forEachEntry((field, inner) ->
+                    addSettings(all, name.isEmpty() ? field : name + "." + field, inner, former.path(field)));
+        } else if (!value.toString().equals(former.toString())) {
+            Words label = ROWS.get("SETTING " + name) instanceof List<Row> rows
+                    ? new Words("", rows.getFirst().english(), rows.getFirst().chinese())
+                    : Words.verbatim(name);
+            all.add(
+                    former.isMissingNode()
+                            ? AuditText.SETTING.of(label, valueOf(name, value))
+                            : AuditText.SETTING_CHANGED.of(label, valueOf(name, former), valueOf(name, value)));
+        }
+    }
+
+    private static Words valueOf(String name, JsonNode value) {
+        if (value.isBoolean()) {
+            return (value.asBoolean() ? AuditText.YES : AuditText.NO).of();
+        }
+        String text = Facts.text(name, value);
+        return Words.verbatim(text.isEmpty() ? "–" : name.endsWith("Millis") ? text + " ms" : text);
     }
 
     /** Whether every request of this operation has words of its own, whatever its body. */
     public static boolean knows(String operation) {
         Api.AuditEntry.Details bare =
                 new Api.AuditEntry.Details().operation(operation).path(operation.split(" ", 2)[1]);
-        return phrase(operation, new Facts(bare, AuditObjects.of(bare))) != null;
+        return phrase(operation, new Facts(bare, AuditObjects.of(bare), false)) != null;
     }
 
     private static Api.@Nullable Translations phrase(String key, Facts facts) {
@@ -101,7 +149,7 @@ public final class AuditSentences {
     /** A field without a row stands there by its name, and without its value. */
     private static String fields(Facts facts, boolean chinese) {
         List<String> all = facts.fields().stream()
-                .map(name -> phrase("FIELD " + name, facts) instanceof Api.Translations words
+                .map(name -> phrase("FIELD " + name, facts.withFormerValues()) instanceof Api.Translations words
                         ? (chinese ? words.zh() : words.en())
                         : name)
                 .distinct()

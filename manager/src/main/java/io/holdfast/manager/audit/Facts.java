@@ -7,10 +7,18 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What the conditions and placeholders of a sentence find in an entry. */
-record Facts(Api.AuditEntry.Details details, List<Api.AuditObject> objects) {
+/**
+ * What the conditions and placeholders of a sentence find in an entry.
+ *
+ * @param showsFormer a field's value follows the one that it has replaced
+ */
+record Facts(Api.AuditEntry.Details details, List<Api.AuditObject> objects, boolean showsFormer) {
     private static final int MOST_FIELDS = 12;
     private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB", "TiB");
+
+    Facts withFormerValues() {
+        return new Facts(details, objects, true);
+    }
 
     private JsonNode request() {
         return details.json().path("request");
@@ -45,16 +53,33 @@ record Facts(Api.AuditEntry.Details details, List<Api.AuditObject> objects) {
     /** Empty: the entry does not say. */
     String value(String placeholder) {
         if (placeholder.startsWith(".")) {
-            return text(placeholder, field(placeholder));
+            String value = text(placeholder, field(placeholder));
+            String former = showsFormer && !value.isEmpty() ? former(placeholder) : "";
+            return former.isEmpty() ? value : former + " → " + value;
         }
         if (!placeholder.startsWith("new ")) {
             return title(each -> each.role().equals(placeholder));
         }
         String kind = placeholder.substring("new ".length());
-        String made = title(
-                each -> each.role().equals(AuditObjects.CREATED) && each.kind().equals(kind));
+        Predicate<Api.AuditObject> created =
+                each -> each.role().equals(AuditObjects.CREATED) && each.kind().equals(kind);
         String asked = value(".displayName").isEmpty() ? value(".name") : value(".displayName");
+        // One request can create several, such as the disks of a template.
+        String named = title(created.and(each -> AuditObjects.title(each).equals(asked)));
+        String made = named.isEmpty() ? title(created) : named;
         return made.isEmpty() ? asked : made;
+    }
+
+    /** Empty: no changed record had another value in a field of this name. */
+    private String former(String dotted) {
+        String pointer = dotted.replace('.', '/');
+        return details.json()
+                .path("changes")
+                .valueStream()
+                .filter(change -> change.path("after").at(pointer).equals(field(dotted)))
+                .map(change -> text(dotted, change.path("before").at(pointer)))
+                .findFirst()
+                .orElse("");
     }
 
     private String title(Predicate<Api.AuditObject> meant) {
@@ -65,7 +90,7 @@ record Facts(Api.AuditEntry.Details details, List<Api.AuditObject> objects) {
                 .orElse("");
     }
 
-    private static String text(String name, JsonNode value) {
+    static String text(String name, JsonNode value) {
         if (value.isArray()) {
             return value.valueStream().map(each -> text(name, each)).collect(Collectors.joining(", "));
         }

@@ -41,6 +41,7 @@ import io.holdfast.manager.volumes.VolumeTask;
 import io.holdfast.manager.volumes.VolumeWorks;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.javalin.http.Context;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -92,6 +93,20 @@ public record BackupRoutes(
                 .task(id)
                 .map(job -> BackupJob.backupId(id, job.task().references()))
                 .orElse(id);
+    }
+
+    /** Names the backup of a request's path for people: by its VM and its time. A host reads the repository for it. */
+    public String title(Context context) {
+        String id = backupId(context);
+        return tasks
+                .client()
+                .ask(
+                        repository(context),
+                        list -> list.all(backup -> backup.getBackupId().equals(id)))
+                .stream()
+                .map(backup -> backup.getVmName() + " " + Instant.ofEpochSecond(backup.getTakenWallMillis() / 1000))
+                .findFirst()
+                .orElseThrow(() -> ProblemException.of(ProblemText.NOT_FOUND, "backup", id));
     }
 
     private void jobs(Context context) {

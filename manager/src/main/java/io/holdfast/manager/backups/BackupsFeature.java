@@ -9,7 +9,7 @@ import io.holdfast.manager.volumes.VolumeWorks;
 import java.nio.file.Path;
 
 /** Backups of virtual machines, their restores, and the second site. */
-public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
+public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue, BackupRoutes routes) {
     public static BackupsFeature add(
             Frame frame,
             BackupRecords records,
@@ -48,6 +48,6 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue) {
         frame.serve(new BackupFileRoutes(routes, browser).routes());
         frame.serve(new SecondSiteRoutes(routes, site, scheduler.plans(), replicas).routes());
         frame.serve(settings.routes());
-        return new BackupsFeature(settings, queue);
+        return new BackupsFeature(settings, queue, routes);
     }
 }

@@ -14,6 +14,7 @@ import io.holdfast.core.health.Hello;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.engine.Inbox.Item;
 import io.holdfast.manager.store.DeposedException;
 import io.holdfast.manager.store.Ledger;
@@ -32,6 +33,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,6 +65,7 @@ public final class ClusterLoop implements AutoCloseable {
     private volatile State state;
     private volatile boolean stopped;
     private volatile Limits limits = Limits.NONE;
+    private volatile Lock namingTurn = new ReentrantLock();
     private volatile CompletableFuture<Boolean> nextCommit = new CompletableFuture<>();
     private volatile @Nullable Recorder recorder;
     private volatile boolean busy;
@@ -141,8 +145,10 @@ public final class ClusterLoop implements AutoCloseable {
         return reached;
     }
 
-    void limitBy(Limits all) {
+    /** @param turn is shared by all loops */
+    void limitBy(Limits all, Lock turn) {
         limits = all;
+        namingTurn = turn;
     }
 
     void recordTo(Consumer<Recording> records) {
@@ -522,7 +528,34 @@ public final class ClusterLoop implements AutoCloseable {
             changes.addAll(step.changes());
             commands.addAll(step.commands());
         }
-        limits.require(state, requests, next);
+        // The limits read the names of other clusters, so no other loop gives one out until this one is published.
+        Lock turn = namesAVm(changes) ? namingTurn : new ReentrantLock();
+        Answer answer;
+        turn.lockInterruptibly();
+        try {
+            limits.require(state, requests, next);
+            answer = commitAndPublish(submission, next, changes, commands);
+        } finally {
+            turn.unlock();
+        }
+        records.forEach(Runnable::run);
+        if (answer.attached() instanceof Answer.Attached attached) {
+            attached.stored().run();
+        }
+        leadAboveRaisedEpoch(changes, now);
+        return answer;
+    }
+
+    private boolean namesAVm(List<Change> changes) {
+        return changes.stream()
+                .anyMatch(change -> change instanceof Change.PutVm(Vm vm)
+                        && !(state.vms().get(vm.id()) instanceof Vm former
+                                && former.name().equals(vm.name())));
+    }
+
+    private Answer commitAndPublish(Submission submission, State next, List<Change> changes, List<Command> commands)
+            throws DeposedException {
+        String key = submission.idempotencyKey();
         Answer answer = submission.render().apply(next);
         if (submission.audit() != null) {
             submission.audit().add(InventoryChanges.between(state, next, changes));
@@ -547,11 +580,6 @@ public final class ClusterLoop implements AutoCloseable {
                     attached == null ? List.of() : List.of(attached.row())));
         }
         publish(next, changes, commands, lines);
-        records.forEach(Runnable::run);
-        if (attached != null) {
-            attached.stored().run();
-        }
-        leadAboveRaisedEpoch(changes, now);
         return answer;
     }
 }

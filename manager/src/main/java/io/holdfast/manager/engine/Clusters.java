@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ public final class Clusters {
     /** @param hosts of its cluster at that time */
     private record Home(ClusterLoop loop, Map<HostId, Host> hosts) {}
 
+    private final Lock namingTurn = new ReentrantLock();
     private volatile Limits limits = Limits.NONE;
     private volatile @Nullable Consumer<Recording> records;
 
@@ -43,7 +46,7 @@ public final class Clusters {
         if (records instanceof Consumer<Recording> taker) {
             loop.recordTo(taker);
         }
-        loop.limitBy((before, requests, after) -> limits.require(before, requests, after));
+        loop.limitBy((before, requests, after) -> limits.require(before, requests, after), namingTurn);
         loops.put(loop.cluster(), loop);
     }
 

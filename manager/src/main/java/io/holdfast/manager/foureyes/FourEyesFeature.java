@@ -2,10 +2,13 @@ package io.holdfast.manager.foureyes;
 
 import io.holdfast.manager.access.FourEyes;
 import io.holdfast.manager.access.People;
-import io.holdfast.manager.backups.BackupSettingsRoutes;
+import io.holdfast.manager.backups.BackupsFeature;
 import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.http.Gate;
+import io.holdfast.manager.http.Route;
 import io.holdfast.manager.sites.retention.RetentionSetting;
+import java.util.List;
 
 /** Guards the routes of all other features, so it is added last. */
 public final class FourEyesFeature {
@@ -13,12 +16,19 @@ public final class FourEyesFeature {
 
     public static void add(
             Frame frame,
+            boolean on,
+            Gate gate,
             People people,
-            BackupSettingsRoutes backups,
+            BackupsFeature backups,
             ReplicaPlans replicas,
             RetentionSetting retention) {
         FourEyes eyes = new FourEyes(people.accounts(), people.signIn(), frame::wallMillis, frame.alarms()::tell);
-        Stakes stakes = new Stakes(frame.directory(), backups, replicas, retention, people.forwarder());
-        frame.routes().replaceAll(new SecondPerson(eyes, stakes, frame.writes(), people.secret())::guard);
+        Stakes stakes = new Stakes(frame.directory(), backups.settings(), replicas, retention, people.forwarder());
+        SecondPerson guard = new SecondPerson(frame, eyes, stakes, backups.routes(), people.secret());
+        List<Route> unguarded = List.copyOf(frame.routes());
+        if (on) {
+            frame.routes().replaceAll(guard::guard);
+        }
+        frame.serve(new ApprovalRoutes(frame, on, gate, unguarded, eyes, stakes, guard).routes());
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.State;
 import io.holdfast.core.backup.BackupPolicy;
@@ -14,7 +15,6 @@ import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.access.AuditForwarder;
-import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.Permissions;
 import io.holdfast.manager.backups.BackupRecords;
 import io.holdfast.manager.backups.BackupSettingsRoutes;
@@ -22,6 +22,9 @@ import io.holdfast.manager.backups.RecoveryPlanJson;
 import io.holdfast.manager.backups.ReplicaPlans;
 import io.holdfast.manager.clusters.ClusterChange;
 import io.holdfast.manager.http.Directory;
+import io.holdfast.manager.http.NamedPut;
+import io.holdfast.manager.http.StoredRequest;
+import io.holdfast.manager.keys.RecoveryKey;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.sites.retention.Retention;
@@ -32,52 +35,25 @@ import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.Instants;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a request that may take two people puts at stake, and what the second one has to type. */
+/** Decides whether a request takes two people, and what both must agree on. */
 public final class Stakes {
-    private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
+    /** Parameters that the words of the deed tell already, or that only guard against slips. */
+    private static final List<String> UNSHOWN = List.of("confirm", "disks", "exact");
 
     /**
-     * @param command for people
      * @param asked what both must send, besides the things that the path names
+     * @param shown the values that the second person sees
+     * @param former what those values are now, as far as that is known
      */
-    record Stake(String command, JsonNode asked) {}
-
-    /** The words after {@code holdfast}, for operations that always take two. */
-    private static final Map<String, String> COMMANDS = Map.ofEntries(
-            entry("DELETE /backup-repositories/{repository}", "repository remove {repository}"),
-            entry(
-                    "POST /backup-repositories/{repository}/backups/{backup}/actions/delete",
-                    "vm-backup delete {backup} --repository {repository}"),
-            entry("DELETE /backup-policies/{policy}", "vm-backup-policy remove {policy}"),
-            entry("POST /clusters/{cluster}/actions/release-brake", "cluster release-brake {cluster}"),
-            entry(
-                    "POST /recovery-plans/{plan}/actions/confirm-home",
-                    "recovery-plan confirm-home {plan} --confirm {plan}"),
-            entry("POST /site-leases/{lease}/actions/thaw", "recovery-plan thaw {lease} --confirm {lease}"),
-            entry("DELETE /vms/{vm}/points/{point}", "replica delete-point {vm} {point}"),
-            entry("PUT /encryption/recovery-key", "encryption confirm-recovery-key"),
-            entry("DELETE /encryption/key-server", "encryption remove-key-server"),
-            entry("DELETE /hosts/{host}", "host remove {host}"),
-            entry("DELETE /datastores/{datastore}", "datastore remove {datastore}"),
-            entry("DELETE /vms/{vm}", "vm delete {vm}"),
-            entry("POST /vms/{vm}/actions/discard-memory", "vm discard-memory {vm}"),
-            entry("POST /vms/{vm}/actions/accept", "vm accept {vm}"),
-            entry(
-                    "POST /vms/{vm}/snapshots/{snapshot}/actions/give-up-revert",
-                    "snapshot revert {vm} {snapshot} --give-up"),
-            entry("POST /vms/{vm}/snapshots/{snapshot}/actions/revert", "snapshot revert {vm} {snapshot}"));
+    record Stake(JsonNode asked, JsonNode shown, JsonNode former) {}
 
     /** Each answers with null when one person is enough. */
     private static final Map<String, BiFunction<Stakes, Context, @Nullable Stake>> JUDGES = Map.ofEntries(
@@ -97,6 +73,9 @@ public final class Stakes {
             entry("PATCH /datastores/{datastore}", Stakes::datastore),
             entry("POST /datastores/{datastore}/actions/forget", Stakes::lostDatastore),
             entry("DELETE /volumes/{volume}", Stakes::volume),
+            entry("DELETE /vms/{vm}", Stakes::vm),
+            entry("POST /vms/{vm}/snapshots/{snapshot}/actions/revert", Stakes::revert),
+            entry(HeldRequest.RECOVERY_KEY, Stakes::recoveryKey),
             entry("PUT /vms/{vm}/snapshot-plan", Stakes::snapshotPlan),
             entry("DELETE /vms/{vm}/snapshots/{snapshot}", Stakes::snapshot),
             entry("POST /management/ha/disable", Stakes::pair));
@@ -128,96 +107,58 @@ public final class Stakes {
     /** Null: nothing. Of an operation that {@link Permissions} does not leave to one person. */
     @Nullable
     Stake of(String operation, Context context) {
-        if (JUDGES.containsKey(operation)) {
-            return JUDGES.get(operation).apply(this, context);
-        }
-        String words = COMMANDS.get(operation);
-        // Who agrees to delete a VM has not agreed to delete its data.
-        boolean disks = operation.equals("DELETE /vms/{vm}") && "true".equals(context.queryParam("disks"));
-        if (words != null && disks) {
-            return new Stake(
-                    typed(context, words, " --disks").command(), body(context).put("disks", true));
-        }
-        if (words != null && operation.endsWith("/actions/revert")) {
-            return revert(context, words);
-        }
-        return words == null ? withBody(context, named(context, operation)) : typed(context, words, "");
+        return JUDGES.containsKey(operation) ? JUDGES.get(operation).apply(this, context) : asSent(context);
     }
 
     /** The ids of what the path names. A name may mean something else by the time of the second request. */
     String things(Context context) {
         Map<String, String> ids = new TreeMap<>();
-        context.pathParamMap()
-                .keySet()
-                .forEach(kind -> ids.put(kind, thing(context, kind).id()));
+        context.pathParamMap().keySet().forEach(kind -> ids.put(kind, id(context, kind)));
         return ids.toString();
     }
 
-    private record Thing(String id, String name) {}
-
-    private Thing thing(Context context, String kind) {
+    private String id(Context context, String kind) {
         String given = context.pathParam(kind);
         return switch (kind) {
-            case "cluster" -> {
-                var cluster = directory.cluster(kind, given).state().cluster();
-                yield new Thing(cluster.id().value(), cluster.name());
-            }
-            case "host" -> {
-                var host = directory.host(given).thing();
-                yield new Thing(host.id().value(), host.name());
-            }
-            case "datastore" -> {
-                var datastore = directory.datastore(given).thing();
-                yield new Thing(datastore.id().value(), datastore.name());
-            }
-            case "vm" -> {
-                var vm = directory.vm(given).thing();
-                yield new Thing(vm.id().value(), vm.name());
-            }
-            case "volume" -> {
-                var volume = directory.volumeToDelete(context).thing();
-                yield new Thing(volume.id().value(), volume.name());
-            }
-            case "snapshot" -> {
-                var snapshot =
-                        directory.snapshot(context.pathParam("vm"), given).thing();
-                yield new Thing(snapshot.id().value(), snapshot.name());
-            }
-            case "repository" -> new Thing(backups.records().repository(given).location(), given);
-            case "policy" -> known(backups.records().all(BackupRecords.POLICY), "backup policy", given);
-            case "lease" -> new Thing(replicas.identity(given).orElse(given), given);
+            case "cluster" -> directory.cluster(kind, given).cluster().value();
+            case "host" -> directory.host(given).thing().id().value();
+            case "datastore" -> directory.datastore(given).thing().id().value();
+            case "vm" -> directory.vm(given).thing().id().value();
+            case "volume" -> directory.volumeToDelete(context).thing().id().value();
+            case "snapshot" ->
+                directory.snapshot(context.pathParam("vm"), given).thing().id().value();
+            case "repository" -> backups.records().repository(given).location();
+            case "policy" -> content(backups.records().all(BackupRecords.POLICY), "backup policy", given);
+            case "lease" -> replicas.identity(given).orElse(given);
             case "plan" ->
                 replicas.identity(given)
-                        .map(id -> new Thing(id, given))
-                        .orElseGet(() -> known(backups.records().all(BackupRecords.PLAN), "recovery plan", given));
-            default -> new Thing(given, given);
+                        .orElseGet(() -> content(backups.records().all(BackupRecords.PLAN), "recovery plan", given));
+            default -> given;
         };
     }
 
     /** A record without an id is what it holds. */
-    private static Thing known(Map<String, ?> records, String kind, String name) {
+    private static String content(Map<String, ?> records, String kind, String name) {
         if (!records.containsKey(name)) {
             throw ProblemException.of(ProblemText.NOT_FOUND, kind, name);
         }
-        return new Thing(String.valueOf(records.get(name)), name);
+        return String.valueOf(records.get(name));
     }
 
-    private String named(Context context, String template) {
-        return PARAMETER
-                .matcher(template)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        quoted(thing(context, found.group(1)).name())));
+    private static Stake asSent(Context context) {
+        return stake(context, body(context));
     }
 
-    private Stake typed(Context context, String words, String options) {
-        return new Stake("holdfast " + named(context, words) + options, body(context));
-    }
-
-    /** For commands with many options: the body says which. */
-    private static Stake withBody(Context context, String command) {
-        ObjectNode body = body(context);
-        return new Stake(
-                body.isEmpty() ? command : command + " " + AuditTrail.withoutSecrets(context.bodyAsBytes()), body);
+    /** The second person sees all that was sent, because an approval carries exactly that out. */
+    private static Stake stake(Context context, JsonNode asked) {
+        ObjectNode shown = body(context);
+        StoredRequest.of("", context).query().forEach((name, value) -> {
+            switch (value) {
+                case "true", "false" -> shown.put(name, Boolean.parseBoolean(value));
+                default -> shown.put(name, value);
+            }
+        });
+        return new Stake(asked, shown.without(UNSHOWN), MissingNode.getInstance());
     }
 
     private static ObjectNode body(Context context) {
@@ -231,11 +172,24 @@ public final class Stakes {
         }
     }
 
-    /** As one word of a shell. */
-    private static String quoted(String text) {
-        return text.matches("[\\w.:/,=-]+")
-                ? text
-                : "'" + text.replaceAll("\\p{Cntrl}", " ").replace("'", "'\\''") + "'";
+    /** Who agrees to delete a VM has not agreed to delete its data, or the keys to it. */
+    private Stake vm(Context context) {
+        ObjectNode asked = body(context);
+        if ("true".equals(context.queryParam("disks"))) {
+            asked.put("disks", true);
+        } else if ("false".equals(context.queryParam("keepFirmware"))) {
+            asked.put("keepFirmware", false);
+        }
+        return stake(context, asked);
+    }
+
+    /** People type the same key with other blanks and in another case. */
+    private Stake recoveryKey(Context context) {
+        RecoveryKey key = RecoveryKey.read(Fields.of(context.body()).text("recoveryKey"));
+        return new Stake(
+                body(context).put("recoveryKey", key.text()),
+                JsonNodeFactory.instance.objectNode().put("recoveryKeyId", key.id()),
+                MissingNode.getInstance());
     }
 
     private @Nullable Stake audit(Context context) {
@@ -248,7 +202,7 @@ public final class Stakes {
         ObjectNode asked = body(context)
                 .put("syslog", fields.text("syslog", before.syslog()))
                 .put("authority", fields.text("authority", before.authority()));
-        return new Stake(withBody(context, "holdfast audit settings").command(), asked);
+        return stake(context, asked);
     }
 
     /** Its backups would be out of reach, or could be deleted from then on. */
@@ -256,31 +210,22 @@ public final class Stakes {
         Repository before = backups.records().all(BackupRecords.REPOSITORY).get(context.pathParam("repository"));
         Fields fields = Fields.of(context.body());
         boolean weaker = before != null
+                && !NamedPut.onlyAdds(context)
                 && (!fields.text("location").equals(before.location())
                         || (before.appendOnly() && !fields.flag("appendOnly", false)));
-        return weaker ? withBody(context, named(context, "holdfast repository add {repository}")) : null;
+        return weaker ? asSent(context) : null;
     }
 
     private @Nullable Stake policy(Context context) {
         BackupPolicy wanted = backups.policy(context);
         BackupPolicy before = backups.records().all(BackupRecords.POLICY).get(wanted.name());
-        if (before == null || !wanted.keepsLessThan(before)) {
+        if (before == null || NamedPut.onlyAdds(context) || !wanted.keepsLessThan(before)) {
             return null;
         }
         // As it would be stored: the command line and the console leave out different fields.
         ObjectNode asked = (ObjectNode) BackupSettingsRoutes.view(wanted).json();
         JsonNode present = BackupSettingsRoutes.view(before).json();
-        StringBuilder command = new StringBuilder("holdfast vm-backup-policy set " + wanted.name());
-        asked.forEachEntry((field, value) -> {
-            if (!value.equals(present.get(field))) {
-                String option = field.equals("bytesPerSecond") ? "bandwidth" : field.replaceAll("([A-Z])", "-$1");
-                command.append(" --")
-                        .append(option.toLowerCase(Locale.ROOT))
-                        .append(' ')
-                        .append(quoted(value.asText()));
-            }
-        });
-        return new Stake(command.toString(), asked);
+        return new Stake(asked, asked, present);
     }
 
     private Stake recovery(Context context) {
@@ -292,79 +237,65 @@ public final class Stakes {
                                 .cluster("cluster", cluster.isEmpty() ? directory.usualCluster() : cluster)
                                 .cluster()
                                 .value());
-        String words = named(context, "holdfast recovery-plan recover {plan} --confirm {plan}");
-        return new Stake(cluster.isEmpty() ? words : words + " --cluster " + quoted(cluster), asked);
+        return stake(context, asked);
     }
 
     private Stake failover(Context context) {
         Fields fields = Fields.of(context.body());
         boolean withoutProof = fields.flag("withoutProof", false);
         long beforeMillis = RecoveryPlanJson.before(fields);
-        String command = named(context, "holdfast recovery-plan failover {plan} --confirm {plan}")
-                + (withoutProof ? " --without-proof" : "")
-                + (beforeMillis == 0 ? "" : " --before " + Instant.ofEpochMilli(beforeMillis));
         // The command line and the console write these two differently.
-        return new Stake(
-                command, body(context).put("withoutProof", withoutProof).put("before", beforeMillis));
+        return stake(context, body(context).put("withoutProof", withoutProof).put("before", beforeMillis));
     }
 
     private Stake replica(Context context) {
         Fields fields = Fields.of(context.body());
-        long beforeMillis = RecoveryPlanJson.before(fields);
-        String name = fields.text("newName", "");
-        String options = (beforeMillis == 0 ? "" : " --before " + Instant.ofEpochMilli(beforeMillis))
-                + (name.isEmpty() ? "" : " --as " + quoted(name))
-                + (fields.flag("withoutProof", false) ? " --without-proof" : "")
-                + (fields.flag("start", false) ? " --start" : "");
-        return new Stake(
-                named(context, "holdfast replica recover {vm}") + options,
-                JsonNodeFactory.instance.objectNode().put("options", options));
+        return stake(
+                context,
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("before", RecoveryPlanJson.before(fields))
+                        .put("newName", fields.text("newName", ""))
+                        .put("withoutProof", fields.flag("withoutProof", false))
+                        .put("start", fields.flag("start", false)));
     }
 
-    private Stake revert(Context context, String words) {
-        var body = body(context);
-        String options = "";
-        if ("true".equals(context.queryParam("settings"))) {
-            body.put("settings", true);
-            options += " --settings";
-        }
-        long beforeMillis = Instants.millis("before", context.queryParam("before"));
-        if (beforeMillis != 0) {
-            body.put("before", beforeMillis);
-            options += " --before " + Instant.ofEpochMilli(beforeMillis);
-        }
-        return new Stake(typed(context, words, options).command(), body);
+    private Stake revert(Context context) {
+        return stake(
+                context,
+                body(context)
+                        .put("settings", "true".equals(context.queryParam("settings")))
+                        .put("before", Instants.millis("before", context.queryParam("before"))));
     }
 
     private @Nullable Stake retention(Context context) {
         Retention wanted = retention.get().changedBy(Fields.of(context.body()));
+        ObjectNode asked = values(wanted);
         return retention.wouldKeepLess(wanted)
-                ? new Stake(
-                        "holdfast replica retention --hours " + wanted.hours() + " --days " + wanted.days()
-                                + " --minutes " + wanted.minutes() + " --budget " + wanted.budgetBytes(),
-                        body(context)
-                                .put("hours", wanted.hours())
-                                .put("days", wanted.days())
-                                .put("minutes", wanted.minutes())
-                                .put("budgetBytes", wanted.budgetBytes()))
+                ? new Stake(body(context).setAll(asked), asked, values(retention.get()))
                 : null;
+    }
+
+    private static ObjectNode values(Retention kept) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("hours", kept.hours())
+                .put("days", kept.days())
+                .put("minutes", kept.minutes())
+                .put("budgetBytes", kept.budgetBytes());
     }
 
     private @Nullable Stake planRemoval(Context context) {
-        return "true".equals(context.queryParam("force"))
-                ? typed(context, "recovery-plan remove {plan}", " --force")
-                : null;
+        return "true".equals(context.queryParam("force")) ? asSent(context) : null;
     }
 
     private @Nullable Stake newCluster(Context context) {
-        return weakens(context, ClusterSettings.DEFAULT) ? withBody(context, "holdfast cluster add") : null;
+        return weakens(context, ClusterSettings.DEFAULT) ? asSent(context) : null;
     }
 
     private @Nullable Stake cluster(Context context) {
         State state = directory.cluster("cluster", context.pathParam("cluster")).state();
-        return weakens(context, state.cluster().settings())
-                ? withBody(context, named(context, "holdfast cluster set {cluster}"))
-                : null;
+        return weakens(context, state.cluster().settings()) ? asSent(context) : null;
     }
 
     private static boolean weakens(Context context, ClusterSettings before) {
@@ -381,21 +312,21 @@ public final class Stakes {
     /** As confirming the isolation of each of these hosts. */
     private @Nullable Stake adoption(Context context) {
         Fields fields = Fields.of(context.body());
-        Set<String> names = new TreeSet<>();
-        Set<String> ids = new TreeSet<>();
-        for (String given : fields.has("poweredOff") ? fields.texts("poweredOff") : List.<String>of()) {
-            Host host = directory.host(given).thing();
-            names.add(host.name());
-            ids.add(host.id().value());
-        }
-        if (ids.isEmpty()) {
+        List<Host> hosts = (fields.has("poweredOff") ? fields.texts("poweredOff") : List.<String>of())
+                .stream().map(given -> directory.host(given).thing()).toList();
+        if (hosts.isEmpty()) {
             return null;
         }
-        Stake stake = typed(
-                context,
-                "cluster adopt {cluster} --confirm {cluster}",
-                " --powered-off " + String.join(" --powered-off ", names));
-        return new Stake(stake.command(), body(context).put("poweredOff", ids.toString()));
+        List<String> ids = hosts.stream()
+                .map(host -> host.id().value())
+                .distinct()
+                .sorted()
+                .toList();
+        String names = hosts.stream().map(Host::name).collect(Collectors.joining(", "));
+        return new Stake(
+                body(context).put("poweredOff", ids.toString()),
+                body(context).put("poweredOff", names),
+                MissingNode.getInstance());
     }
 
     /** The last look asks the host's address, and its BMC proves that it is off. */
@@ -407,14 +338,13 @@ public final class Stakes {
                 host.bmc() != null || !found.loop().state().liveOn(host.id()).isEmpty();
         boolean weaker = !fields.text("address", host.managementAddress()).equals(host.managementAddress())
                 || (trusted && fields.object("bmc") != null);
-        return weaker ? withBody(context, named(context, "holdfast host set {host}")) : null;
+        return weaker ? asSent(context) : null;
     }
 
     private Stake isolation(Context context) {
-        String reason = Fields.of(context.body()).text("reason");
-        Stake stake = typed(context, "host confirm-isolation {host} --confirm {host}", " --reason " + quoted(reason));
+        String _ = Fields.of(context.body()).text("reason");
         // That field says who asks.
-        return new Stake(stake.command(), body(context).without("operator"));
+        return stake(context, body(context).without("operator"));
     }
 
     private @Nullable Stake datastore(Context context) {
@@ -423,23 +353,19 @@ public final class Stakes {
         ObjectNode body = body(context);
         boolean moves =
                 body.has("sharedPath") || body.has("iscsi") || body.path("nfs").has("server");
-        return wanted < before || moves
-                ? withBody(context, named(context, "holdfast datastore set {datastore}"))
-                : null;
+        return wanted < before || moves ? asSent(context) : null;
     }
 
     /** Without the name it only says what would go. */
     private @Nullable Stake lostDatastore(Context context) {
-        return body(context).has("confirm")
-                ? typed(context, "datastore forget {datastore} --confirm {datastore}", "")
-                : null;
+        return body(context).has("confirm") ? asSent(context) : null;
     }
 
     /** What is unfinished, or given up already, holds nobody's data. */
     private @Nullable Stake volume(Context context) {
         Volume volume = directory.volumeToDelete(context).thing();
         boolean holds = volume.stage() == Volume.Stage.READY || volume.readsBackup();
-        return holds ? typed(context, "volume delete {volume}", "") : null;
+        return holds ? asSent(context) : null;
     }
 
     private @Nullable Stake snapshot(Context context) {
@@ -448,7 +374,7 @@ public final class Stakes {
                 .thing()
                 .stage();
         boolean holds = stage == Snapshot.Stage.READY || stage == Snapshot.Stage.REVERTING;
-        return holds ? typed(context, "snapshot delete {vm} {snapshot}", "") : null;
+        return holds ? asSent(context) : null;
     }
 
     private @Nullable Stake snapshotPlan(Context context) {
@@ -457,21 +383,14 @@ public final class Stakes {
         Fields fields = Fields.of(context.body());
         SnapshotPlan wanted =
                 new SnapshotPlan(found.thing().id(), fields.integer("everyMinutes"), fields.integer("keep"));
-        if (!wanted.keepsLessThan(
-                state.snapshotPlans().get(wanted.vm()), state.snapshots().values())) {
-            return null;
-        }
-        return wanted.everyMinutes() % 60 == 0
-                ? typed(
-                        context,
-                        "snapshot plan {vm}",
-                        " --hours " + wanted.everyMinutes() / 60 + " --keep " + wanted.keep())
-                : withBody(context, named(context, "PUT /vms/{vm}/snapshot-plan"));
+        return wanted.keepsLessThan(
+                        state.snapshotPlans().get(wanted.vm()),
+                        state.snapshots().values())
+                ? asSent(context)
+                : null;
     }
 
     private @Nullable Stake pair(Context context) {
-        return Fields.of(context.body()).flag("withoutPeer", false)
-                ? typed(context, "ha disable --without-peer", "")
-                : null;
+        return Fields.of(context.body()).flag("withoutPeer", false) ? asSent(context) : null;
     }
 }

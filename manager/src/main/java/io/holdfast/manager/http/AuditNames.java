@@ -33,6 +33,10 @@ public final class AuditNames {
         directory = new Directory(clusters);
     }
 
+    Directory directory() {
+        return directory;
+    }
+
     /** What a request names. */
     List<Api.AuditObject> of(String operation, String path, byte[] body) {
         JsonNode request;

@@ -22,6 +22,7 @@ import io.holdfast.manager.folders.FolderTree;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.view.DisplayNames;
 import io.holdfast.manager.view.Fields;
 import io.javalin.http.Context;
@@ -315,7 +316,7 @@ public final class Directory {
                         Vm::displayName,
                         Vm::name,
                         nameOrId))
-                .orElseThrow(() -> ProblemException.about(field, ProblemText.NOT_FOUND, "virtual machine", nameOrId));
+                .orElseThrow(() -> ProblemException.notInCluster(field, "virtual machine", nameOrId));
     }
 
     /** A volume of this state, or a problem naming this field. */
@@ -331,7 +332,7 @@ public final class Directory {
                 .findFirst()
                 .or(() -> displayed(
                         state.volumes().values().stream().filter(seen), Volume::displayName, Volume::name, nameOrId))
-                .orElseThrow(() -> ProblemException.about(field, ProblemText.NOT_FOUND, "volume", nameOrId));
+                .orElseThrow(() -> ProblemException.notInCluster(field, "volume", nameOrId));
     }
 
     /** A datastore of this state, or a problem naming this field. */
@@ -341,7 +342,33 @@ public final class Directory {
                 return datastore;
             }
         }
-        throw ProblemException.about(field, ProblemText.NOT_FOUND, "datastore", nameOrId);
+        throw ProblemException.notInCluster(field, "datastore", nameOrId);
+    }
+
+    /** Where a refusal denies something that the caller sees in another cluster, it names that cluster instead. */
+    ProblemException explain(ProblemException refused) {
+        if (!(refused.missing() instanceof ProblemException.Missing missing)) {
+            return refused;
+        }
+        return Stream.of(HOST, DATASTORE, VM, VOLUME)
+                .filter(kind -> kind.name().equals(missing.kind()))
+                .flatMap(kind -> whereItIs(kind, missing.nameOrId()).stream())
+                .map(words -> ProblemException.said(refused.status(), refused.field(), words.withCode(refused.code())))
+                .findFirst()
+                .orElse(refused);
+    }
+
+    private <T> Optional<Words> whereItIs(Kind<T> kind, String nameOrId) {
+        try {
+            Found<T> found = visible(Rights.present(), kind, nameOrId, kind::everything);
+            return Optional.of(Words.of(ProblemException.of(
+                    ProblemText.IN_OTHER_CLUSTER,
+                    kind.name(),
+                    kind.title().apply(found.thing()),
+                    found.loop().state().cluster().name())));
+        } catch (ProblemException nowhere) {
+            return Optional.empty();
+        }
     }
 
     /** @param candidates the things of a cluster that may have the name */
@@ -420,6 +447,6 @@ public final class Directory {
                 return host.id();
             }
         }
-        throw ProblemException.about(field, ProblemText.NOT_FOUND, "host", nameOrId);
+        throw ProblemException.notInCluster(field, "host", nameOrId);
     }
 }

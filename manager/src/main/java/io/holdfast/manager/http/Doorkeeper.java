@@ -1,5 +1,6 @@
 package io.holdfast.manager.http;
 
+import io.holdfast.api.Api;
 import io.holdfast.manager.access.AuditTrail;
 import io.holdfast.manager.access.AuditTrail.Outcome;
 import io.holdfast.manager.access.Caller;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,10 @@ public final class Doorkeeper {
     private static final String TYPED_NAME = "holdfast.typed-name";
     private static final String ENDED_TOKENS = "holdfast.ended-tokens";
     private static final String CALLER = "holdfast.caller";
+    private static final String FIRST_PERSON = "holdfast.first-person";
+    /** Its entry in the audit is that of the request which it carries out. */
+    private static final String APPROVAL = "POST /approvals/{approval}/actions/approve";
+
     private static final String BEARER = "Bearer ";
     /** Before root's signature ({@code RootSignatures}). */
     private static final String SIGNED = "Holdfast-Root ";
@@ -92,7 +98,7 @@ public final class Doorkeeper {
                     readFolders(rights);
                 }
                 try {
-                    rights.answer(context, _ -> answer(context, operation, handler, changes));
+                    rights.answer(context, _ -> answer(context, operation, explaining(handler), changes));
                 } catch (ProblemException refused) {
                     throw rights.global()
                             ? refused
@@ -110,6 +116,52 @@ public final class Doorkeeper {
                 throw failure;
             }
         };
+    }
+
+    private Handler explaining(Handler handler) {
+        return context -> {
+            try {
+                handler.handle(context);
+            } catch (ProblemException refused) {
+                throw auditNames.directory().explain(refused);
+            }
+        };
+    }
+
+    /**
+     * Whether the caller of this request has the role for another operation.
+     *
+     * @param lookUp finds what that operation is about, with the caller's rights for it
+     */
+    public boolean permits(Context context, String operation, Runnable lookUp) {
+        Rights rights = rights(context, Permissions.of(operation).orElseThrow(), Permissions.scope(operation));
+        if (rights.enough().isEmpty() || rights.global()) {
+            return rights.global();
+        }
+        try {
+            rights.run(lookUp);
+            return true;
+        } catch (ProblemException outOfReach) {
+            return false;
+        }
+    }
+
+    /** Names the person whose request this one approves in each entry of the audit that it gets from now on. */
+    public void approves(Context context, String operation, String first) {
+        firstPerson(context).set(first);
+        if (ENDS_LEADERSHIP.contains(operation)) {
+            audit.keep(deed(context, operation, 0, ""), Outcome.BEGUN);
+        }
+    }
+
+    /** An entry is written when its change is stored, on any thread, so it must not read the request itself. */
+    private static AtomicReference<String> firstPerson(Context context) {
+        return Objects.requireNonNull(context.attributeOrCompute(FIRST_PERSON, _ -> new AtomicReference<>("")));
+    }
+
+    /** Returns the objects that a request names, with the names that they have now. */
+    public List<Api.AuditObject> objects(String operation, Context context) {
+        return auditNames.of(operation, context.path(), new byte[0]);
     }
 
     /** An open console asks all the time, also while nobody is at the desk. */
@@ -140,7 +192,7 @@ public final class Doorkeeper {
 
     private void answer(Context context, String operation, Handler handler, boolean changes) throws Exception {
         AuditTrail.Deed deed = changes ? deed(context, operation, 0, "") : null;
-        if (deed == null) {
+        if (deed == null || operation.equals(APPROVAL)) {
             handler.handle(context);
         } else if (ENDS_LEADERSHIP.contains(operation)) {
             audit.keep(deed, Outcome.BEGUN);
@@ -218,10 +270,12 @@ public final class Doorkeeper {
                 code,
                 // A stranger must not make the manager search its inventory.
                 caller(context).isEmpty() ? List.of() : auditNames.of(operation, context.path(), body),
-                options(context));
+                options(context),
+                firstPerson(context)::get);
     }
 
-    private static List<String> options(Context context) {
+    /** The parameters of the query that are true. */
+    public static List<String> options(Context context) {
         return context.queryParamMap().keySet().stream()
                 .filter(name -> name.matches("[a-zA-Z]{1,30}") && "true".equals(context.queryParam(name)))
                 .sorted()
@@ -262,7 +316,7 @@ public final class Doorkeeper {
 
     /** The refusal for a caller who lacks this role. */
     public static ProblemException lacking(Context context, AccessProblem why, String role) {
-        return ProblemException.of(why, context.method().toString(), context.path(), role, name(context));
+        return ProblemException.of(why, role, name(context));
     }
 
     private ProblemException refusal(Context context) {

@@ -27,7 +27,7 @@ public final class Gate {
     }
 
     /** The route's handler behind the gate. */
-    Handler behind(Route route) {
+    public Handler behind(Route route) {
         return behind(route.method() + " " + route.path(), within(route.reach(), ledOnly(route)));
     }
 

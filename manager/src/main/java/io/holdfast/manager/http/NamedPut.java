@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A PUT that adds or replaces. With {@code If-None-Match: *} it only adds, and refuses a name that is taken. */
-final class NamedPut implements Handler {
+public final class NamedPut implements Handler {
     private static final String ONLY_NEW = "If-None-Match";
     private static final int LOCKS = 64;
 
@@ -25,6 +25,11 @@ final class NamedPut implements Handler {
         parameter = path.substring(path.lastIndexOf('{') + 1, path.length() - 1);
         this.exists = exists;
         this.put = put;
+    }
+
+    /** Whether the caller only wants to add, so that the request can replace nothing. */
+    public static boolean onlyAdds(Context context) {
+        return context.header(ONLY_NEW) != null;
     }
 
     @Override

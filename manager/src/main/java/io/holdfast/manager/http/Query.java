@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads numbers of a query. */
 public final class Query {
     /** Any operation may bear it. */
-    private static final String EMERGENCY = "breakGlass";
+    static final String EMERGENCY = "breakGlass";
 
     private static final int LIMIT = 100;
     private static final int MOST = 1000;

@@ -53,6 +53,10 @@ public record Rights(
         });
     }
 
+    void run(Runnable work) {
+        ScopedValue.where(PRESENT, this).run(work);
+    }
+
     /** The caller's rights for an operation that takes this role, on whatever scope. */
     public Rights asking(Role role) {
         return new Rights(

@@ -33,6 +33,10 @@ public record Route(HandlerType method, String path, Handler handler, Reach reac
         return new Route(method, path, handler, Reach.NODE_OR_ROOT);
     }
 
+    public Route withHandler(Handler other) {
+        return new Route(method, path, other, reach);
+    }
+
     public static Route get(String path, Handler handler) {
         return new Route(HandlerType.GET, path, handler);
     }

@@ -3,8 +3,10 @@ package io.holdfast.manager.problem;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
+import io.holdfast.core.text.Refusal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +14,21 @@ import org.jspecify.annotations.Nullable;
 public final class ProblemException extends RuntimeException {
     public static final String CONTENT_TYPE = "application/problem+json";
 
+    private static final Map<Refusal, String> KINDS_OF_REFUSALS = Map.of(
+            Refusal.REJECT_UNKNOWN_HOST, "host",
+            Refusal.REJECT_UNKNOWN_VM, "virtual machine",
+            Refusal.REJECT_UNKNOWN_DATASTORE, "datastore",
+            Refusal.REJECT_UNKNOWN_VOLUME, "volume");
+
     private final int status;
     private final String code;
     private final @Nullable String field;
     private final transient Sentence sentence;
     private transient @Nullable Rejected rejected;
+    private transient @Nullable Missing missing;
+
+    /** What a request names, and its cluster lacks. */
+    public record Missing(String kind, String nameOrId) {}
 
     /** The detail in a language. */
     private interface Sentence {
@@ -81,6 +93,22 @@ public final class ProblemException extends RuntimeException {
                         : rejected.message().english(rejected.arguments()));
         problem.rejected = rejected;
         return problem;
+    }
+
+    /** A refusal because the cluster of the request has no such thing. */
+    public static ProblemException notInCluster(String field, String kind, String nameOrId) {
+        ProblemException problem = about(field, ProblemText.NOT_FOUND, kind, nameOrId);
+        problem.missing = new Missing(kind, nameOrId);
+        return problem;
+    }
+
+    /** Null: the refusal has another cause. */
+    public @Nullable Missing missing() {
+        if (rejected == null) {
+            return missing;
+        }
+        String kind = KINDS_OF_REFUSALS.get(rejected.message());
+        return kind == null ? null : new Missing(kind, rejected.arguments().getFirst());
     }
 
     /** The same without the names that its reader must not learn. Only the core names things unasked. */

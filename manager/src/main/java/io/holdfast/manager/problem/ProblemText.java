@@ -40,6 +40,7 @@ public enum ProblemText implements ProblemKind {
     ADDRESS(400),
     CLUSTER_FULL(409),
     NOT_FOUND(404),
+    IN_OTHER_CLUSTER(404),
     AMBIGUOUS(409),
     NAME_TAKEN(409),
     NO_PATH(404),

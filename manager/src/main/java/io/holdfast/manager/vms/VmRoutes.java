@@ -32,6 +32,7 @@ import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
+import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.TuningFields;
@@ -153,8 +154,12 @@ public final class VmRoutes {
         Vm seen = look.at(loop.state(), asked.vm(), asked.files());
         // Only now the sizes of its disks are known.
         loop.previewLimits(List.of(new Request.AddVm(seen)));
-        Vm vm = asked.needsKey() ? asked.useKey(works.keys().create(id.value()), seen) : seen;
-        customizer.expect(id, asked.customization());
+        // The entry of the audit must go with the VM itself, not with what is stored ahead of it.
+        Vm vm = AuditedRequest.aside(() -> {
+            Vm keyed = asked.needsKey() ? asked.useKey(works.keys().create(id.value()), seen) : seen;
+            customizer.expect(id, asked.customization());
+            return keyed;
+        });
         List<Words> warnings = asked.warnings(customizer::unfinished);
         if (snapshot == null) {
             creations.add(context, loop, vm, asked, warnings);
