@@ -140,10 +140,24 @@ class VmBackupTest extends BackupRig {
             return;
         }
         done(begin(work));
-        noPlainTextIn("/var/lib/libvirt/holdfast-files/*");
+        assertThat(host.run("find", "/var/lib/libvirt/holdfast-files", "-size", "+0", "-type", "f"))
+                .as("nothing is unpacked")
+                .isBlank();
         work.getBrowseBuilder().setAction(BrowseDisk.Action.READ);
         assertThat(output(work).toStringUtf8()).isEqualTo(text);
         shell("! grep holdfast-files/ /proc/mounts");
+
+        // A host that cannot mount unpacks the disk.
+        backUp("f");
+        shell("touch ../broken");
+        done(begin(work.setBrowse(work.getBrowseBuilder().setBackupId("f").setAction(BrowseDisk.Action.UNPACK))));
+        shell("rm ../broken");
+        noPlainTextIn("/var/lib/libvirt/holdfast-files/*");
+        assertThat(host.run("find", "/var/lib/libvirt/holdfast-files", "-size", "+0", "-type", "f"))
+                .isNotBlank();
+        assertThat(output(work.setBrowse(work.getBrowseBuilder().setAction(BrowseDisk.Action.READ)))
+                        .toStringUtf8())
+                .isEqualTo(text);
     }
 
     private List<String> unsyncedFiles() throws Exception {

@@ -70,7 +70,7 @@ public final class BackupJobs implements Runnable {
     private final Path uploads;
     private final Path checks;
     private final ServedDisks served;
-    private final UnpackedDisks unpacked = new UnpackedDisks();
+    private final BrowsedDisks browsed;
     private final Map<String, Job> jobs = new ConcurrentHashMap<>();
     /** The backups whose threads still work. */
     private final Map<Job, Taking> takings = new ConcurrentHashMap<>();
@@ -97,6 +97,7 @@ public final class BackupJobs implements Runnable {
         cache = stateDirectory.resolve("restic-cache");
         uploads = stateDirectory.resolve("site-files");
         checks = stateDirectory.resolve("repository-checks");
+        browsed = new BrowsedDisks(runDirectory.resolve("browsed"), cache);
         served = new ServedDisks(vms, virsh, runDirectory.resolve("served"), cache);
     }
 
@@ -202,7 +203,7 @@ public final class BackupJobs implements Runnable {
             case PIN -> Pins.store(restic, job, work.getPin());
             case STORE_FILE -> SiteFiles.store(job, restic, work.getStoreFile(), uploads);
             case FETCH_FILE -> SiteFiles.fetch(job, restic, work.getFetchFile());
-            case BROWSE -> unpacked.browse(job, restic, work.getBrowse());
+            case BROWSE -> browsed.browse(job, restic, work.getBrowse());
             case PROBE_REMOTE -> RemoteServer.probe(job, work.getProbeRemote());
             case MAKE_OVERLAY -> makeOverlay(work.getMakeOverlay(), work.getJobId());
             case RENEW_SERVED -> served.renew(work.getRenewServed());
@@ -363,7 +364,7 @@ public final class BackupJobs implements Runnable {
                 Thread.sleep(SWEEP_MILLIS);
                 served.look();
                 host.pulls().sweep();
-                unpacked.unused().forEach(BackupJobs::remove);
+                browsed.sweep();
                 jobs.values().removeIf(Job::abandoned);
                 for (Path parent : List.of(folders, uploads, checks)) {
                     String[] left = parent.toFile().list();

@@ -89,17 +89,7 @@ record BackupServer(Path folder, Path cache) {
             Catalogue catalogue = Catalogue.around(restic, order.getBackupId());
             Catalogue.Entry entry = catalogue.findWhole(order.getBackupId(), order.getDiskId());
             stop();
-            List<String> snapshots = mount(job, restic, Catalogue.vmTag(entry.backup()));
-            List<Path> layers = new ArrayList<>();
-            for (String layer : entry.layersOf(order.getDiskId())) {
-                layers.add(mountPoint()
-                        .resolve(snapshots.stream()
-                                .filter(id -> id.startsWith(catalogue.snapshotOf(layer)))
-                                .findFirst()
-                                .orElseThrow(() -> new IOException("a layer of the backup has just been deleted")))
-                        .resolve(Catalogue.LAYER_FILE));
-            }
-            Image image = LayerMap.write(folder, layers, entry.sizeOf(order.getDiskId()));
+            Image image = mountDisk(job, restic, catalogue, entry, order.getDiskId());
             Path bound = socket().prepare();
             DiskServer.listen(
                     job,
@@ -113,6 +103,22 @@ record BackupServer(Path folder, Path cache) {
             job.fail(String.valueOf(e.getMessage()));
             job.check();
         }
+    }
+
+    /** Mounts the layers of a disk, and gives that disk's name for QEMU's tools. {@link #remove} undoes it. */
+    Image mountDisk(Job job, Restic restic, Catalogue catalogue, Catalogue.Entry entry, String disk)
+            throws IOException, InterruptedException {
+        List<String> snapshots = mount(job, restic, Catalogue.vmTag(entry.backup()));
+        List<Path> layers = new ArrayList<>();
+        for (String layer : entry.layersOf(disk)) {
+            layers.add(mountPoint()
+                    .resolve(snapshots.stream()
+                            .filter(id -> id.startsWith(catalogue.snapshotOf(layer)))
+                            .findFirst()
+                            .orElseThrow(() -> new IOException("a layer of the backup has just been deleted")))
+                    .resolve(Catalogue.LAYER_FILE));
+        }
+        return LayerMap.write(folder, layers, entry.sizeOf(disk));
     }
 
     private Path mountPoint() {

@@ -3,19 +3,16 @@ package io.holdfast.agent.backup;
 import io.holdfast.agent.encryption.EncryptedQcow2;
 import io.holdfast.agent.encryption.Luks;
 import io.holdfast.agent.replication.blocks.NbdClient;
-import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.system.Program;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A disk of an encrypted VM's backup, unpacked on this host. Only this object knows its key. */
-final class EncryptedCopy {
+final class EncryptedCopy implements FuseView {
     private static final String SECRET = "copy";
 
     private final Path file;
@@ -23,15 +20,6 @@ final class EncryptedCopy {
 
     EncryptedCopy(Path file) {
         this.file = file;
-    }
-
-    static void requireFuse() throws IOException {
-        try {
-            FileChannel.open(Path.of("/dev/fuse"), StandardOpenOption.READ, StandardOpenOption.WRITE)
-                    .close();
-        } catch (IOException e) {
-            throw new IOException("the files of an encrypted VM need /dev/fuse on the host; or restore the disk", e);
-        }
     }
 
     /** Makes the file an empty disk, and has that written. */
@@ -54,24 +42,10 @@ final class EncryptedCopy {
         }
     }
 
-    /** Mounts the plain disk over an empty file, for this user alone, while the reader works. */
-    void read(Job job, Path view, int user, Catalogue.Visitor<Path> reader) throws IOException, InterruptedException {
-        Process server = start(
-                job,
-                "qemu-storage-daemon",
-                "--blockdev=node-name=disk,read-only=on," + options(),
-                "--export=fuse,id=view,node-name=disk,allow-other=on,mountpoint=" + view,
-                "--pidfile=" + job.folder().resolve(DiskServer.PID_FILE));
-        try {
-            Files.setAttribute(view, "unix:uid", user);
-            reader.visit(view);
-        } finally {
-            Job.stop(server);
-            if (server.waitFor() != 0) {
-                // A server that was killed has left its mount.
-                DiskTools.run(List.of("umount", "--lazy", "--no-canonicalize", view.toString()));
-            }
-        }
+    @Override
+    public Process startDaemon(Job job, List<String> arguments) throws IOException, InterruptedException {
+        Stream<String> disk = Stream.of("qemu-storage-daemon", "--blockdev=node-name=disk,read-only=on," + options());
+        return start(job, Stream.concat(disk, arguments.stream()).toArray(String[]::new));
     }
 
     private String options() {

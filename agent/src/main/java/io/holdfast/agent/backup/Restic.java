@@ -242,7 +242,7 @@ final class Restic {
                 "--tag=" + tag,
                 folder.toString());
         return Program.of(mount)
-                .insert(mount.size(), options())
+                .insert(mount.size() - 1, options())
                 .dropOutput()
                 .errorsTo(job.folder().resolve(MOUNT_LOG))
                 .environment(environment())

@@ -1,6 +1,8 @@
 package io.holdfast.agent.backup;
 
+import io.holdfast.agent.qemu.Image;
 import io.holdfast.agent.system.Confinement;
+import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.BrowseDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -17,9 +19,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Disks of backups that lie on this host as sparse files while people look for files in them. */
-final class UnpackedDisks {
+/**
+ * Disks of backups in which people look for files. A disk is read in place, through a mount of its layers. One that has
+ * no {@link LayerMap}, or whose host can't mount, is unpacked into a sparse file.
+ */
+final class BrowsedDisks {
+    private static final Logger LOG = LoggerFactory.getLogger(BrowsedDisks.class);
     private static final Path FOLDER = Path.of("/var/lib/libvirt/holdfast-files");
     /** More than a running backup needs, so that these copies give way first. */
     private static final long RESERVE_BYTES = 2L << 30;
@@ -29,8 +37,23 @@ final class UnpackedDisks {
     private final Map<String, Copy> copies = new HashMap<>();
     private final Set<Path> drafts = new HashSet<>();
 
-    /** @param encrypted null: the image is raw */
-    private record Copy(Path image, @Nullable EncryptedCopy encrypted, int user, long usedNanos) {}
+    private final Path mounts;
+    private final Path cache;
+
+    /**
+     * @param image the unpacked file, or the folder of the mount
+     * @param view null: the image is a raw file
+     */
+    private record Copy(Path image, @Nullable FuseView view, int user, long usedNanos) {}
+
+    /**
+     * @param mounts gets a folder for each mounted disk
+     * @param cache restic's
+     */
+    BrowsedDisks(Path mounts, Path cache) {
+        this.mounts = mounts;
+        this.cache = cache;
+    }
 
     void browse(Job job, Restic restic, BrowseDisk asked) throws IOException, InterruptedException {
         GuestFiles.requireTool();
@@ -40,14 +63,14 @@ final class UnpackedDisks {
             if (asked.getAction() != BrowseDisk.Action.UNPACK) {
                 throw new IOException("the disk is no longer open; open it again");
             }
-            unpack(job, restic, asked, key);
+            open(job, restic, asked, key);
             return;
         }
         Catalogue.Visitor<Path> reader = image -> answer(job, asked, new GuestFiles(job, image, copy.user()));
-        if (copy.encrypted() instanceof EncryptedCopy encrypted) {
+        if (copy.view() instanceof FuseView fuse) {
             Path view = newDraft();
             try {
-                encrypted.read(job, view, copy.user(), reader);
+                fuse.read(job, view, copy.user(), reader);
             } finally {
                 release(view);
             }
@@ -66,7 +89,7 @@ final class UnpackedDisks {
 
     private synchronized @Nullable Copy use(String key) {
         return copies.computeIfPresent(
-                key, (same, copy) -> new Copy(copy.image(), copy.encrypted(), copy.user(), System.nanoTime()));
+                key, (same, copy) -> new Copy(copy.image(), copy.view(), copy.user(), System.nanoTime()));
     }
 
     private synchronized Path newDraft() throws IOException {
@@ -76,9 +99,49 @@ final class UnpackedDisks {
         return draft;
     }
 
-    private void unpack(Job job, Restic restic, BrowseDisk asked, String key) throws IOException, InterruptedException {
+    private void open(Job job, Restic restic, BrowseDisk asked, String key) throws IOException, InterruptedException {
         Catalogue catalogue = Catalogue.around(restic, asked.getBackupId());
         Catalogue.Entry entry = catalogue.findWhole(asked.getBackupId(), asked.getDiskId());
+        if (FuseView.isAvailable()) {
+            Path folder = newMountFolder();
+            try {
+                Image disk =
+                        new BackupServer(folder, cache).mountDisk(job, restic, catalogue, entry, asked.getDiskId());
+                keep(key, new Copy(folder, viewOf(disk), Confinement.newUser(), System.nanoTime()));
+                return;
+            } catch (IOException unmountable) {
+                job.check();
+                LOG.info("backup {} is unpacked: {}", key, unmountable.getMessage());
+            } finally {
+                release(folder);
+            }
+        }
+        unpack(job, catalogue, entry, asked, key);
+    }
+
+    private synchronized Path newMountFolder() throws IOException {
+        Path folder = Files.createTempDirectory(Files.createDirectories(mounts), "");
+        drafts.add(folder);
+        return folder;
+    }
+
+    private synchronized void keep(String key, Copy copy) {
+        copies.put(key, copy);
+    }
+
+    private static FuseView viewOf(Image disk) {
+        String node = "--blockdev="
+                + disk.with("node-name", "disk").with("read-only", true).options();
+        return (job, arguments) -> DiskServer.listen(
+                job,
+                Program.endingWithAgent(
+                        "TERM",
+                        Stream.concat(Stream.of("qemu-storage-daemon", node), arguments.stream())
+                                .toList()));
+    }
+
+    private void unpack(Job job, Catalogue catalogue, Catalogue.Entry entry, BrowseDisk asked, String key)
+            throws IOException, InterruptedException {
         Path image = newDraft();
         long sizeBytes = entry.sizeOf(asked.getDiskId());
         Catalogue.Visitor<Layer.Target> writer = disk -> catalogue.restore(
@@ -97,13 +160,12 @@ final class UnpackedDisks {
             if (encrypted == null) {
                 fill(image, sizeBytes, writer);
                 Files.setAttribute(image, "unix:uid", user);
-            } else {
-                EncryptedCopy.requireFuse();
+            } else if (FuseView.isAvailable()) {
                 encrypted.fill(job, sizeBytes, writer);
+            } else {
+                throw new IOException("the files of an encrypted VM need /dev/fuse on the host; or restore the disk");
             }
-            synchronized (this) {
-                copies.put(key, new Copy(image, encrypted, user, System.nanoTime()));
-            }
+            keep(key, new Copy(image, encrypted, user, System.nanoTime()));
         } finally {
             release(image);
         }
@@ -130,14 +192,33 @@ final class UnpackedDisks {
         return FOLDER.toFile().getUsableSpace() < RESERVE_BYTES;
     }
 
-    /** Forgets idle copies. Gives the files to delete, also those of failed jobs and of a former agent. */
-    synchronized List<Path> unused() {
-        copies.values().removeIf(copy -> System.nanoTime() - copy.usedNanos() > IDLE_NANOS || cramped());
-        return Stream.of(Objects.requireNonNullElse(FOLDER.toFile().list(), new String[0]))
-                .map(FOLDER::resolve)
-                .filter(file -> file.toString().endsWith(".raw")
-                        && !drafts.contains(file)
+    /** Removes idle disks, and what failed jobs and a former agent have left. */
+    void sweep() throws InterruptedException {
+        for (Path left : unused()) {
+            try {
+                if (left.startsWith(mounts)) {
+                    new BackupServer(left, cache).remove();
+                } else {
+                    Files.deleteIfExists(left);
+                }
+            } catch (IOException e) {
+                LOG.warn("{} can't be removed: {}", left, e.getMessage());
+            }
+        }
+    }
+
+    private synchronized List<Path> unused() {
+        copies.values()
+                .removeIf(copy -> System.nanoTime() - copy.usedNanos() > IDLE_NANOS
+                        || (copy.image().startsWith(FOLDER) && cramped()));
+        return Stream.concat(entries(FOLDER).filter(file -> file.toString().endsWith(".raw")), entries(mounts))
+                .filter(file -> !drafts.contains(file)
                         && copies.values().stream().map(Copy::image).noneMatch(file::equals))
                 .toList();
+    }
+
+    private static Stream<Path> entries(Path folder) {
+        return Stream.of(Objects.requireNonNullElse(folder.toFile().list(), new String[0]))
+                .map(folder::resolve);
     }
 }
