@@ -1,4 +1,4 @@
-"""What only a new virtual machine takes: its first disks and cards, and cloud-init."""
+"""What only a new virtual machine takes: its template, its first disks and cards, and its identity."""
 
 from __future__ import annotations
 
@@ -8,7 +8,34 @@ from .task import GIB, Task, given, times
 
 TEXT = {"type": "str"}
 TEXTS = {"type": "list", "elements": "str"}
+# The options of a customization besides its address, and their fields.
+CUSTOMIZATION = {
+    "host_name": "hostName",
+    "domain": "domain",
+    "admin_password": "adminPassword",
+    "workgroup": "workgroup",
+    "domain_user": "domainUser",
+    "domain_password": "domainPassword",
+    "organizational_unit": "organizationalUnit",
+    "locale": "locale",
+    "product_key": "productKey",
+    "time_zone": "timeZone",
+    "local_user": "localUser",
+    "local_password": "localPassword",
+}
 OPTIONS: Json = {
+    "template": TEXT,
+    "template_datastore": TEXT,
+    "template_disk_gib": {"type": "int"},
+    "customization": {
+        "type": "dict",
+        "options": {
+            **{name: {**TEXT, "no_log": name.endswith(("_password", "_key"))} for name in CUSTOMIZATION},
+            "address": TEXT,
+            "gateway": TEXT,
+            "name_servers": TEXTS,
+        },
+    },
     "clone_of": TEXT,
     "encrypted": {"type": "bool"},
     "firmware_volume": TEXT,
@@ -47,6 +74,10 @@ def request(manager: Manager, options: Json) -> Json:
         name=options["name"],
         cluster=options["cluster"],
         copyOf=options["clone_of"],
+        template=options["template"],
+        datastore=options["template_datastore"],
+        firstDiskBytes=times(options["template_disk_gib"], GIB),
+        customization=options["customization"] and _customization(options["customization"]),
         encrypted=options["encrypted"] or None,
         firmwareVolume=options["firmware_volume"],
         disks=disks and [_disk(manager, disk) for disk in disks],
@@ -64,14 +95,21 @@ def _disk(manager: Manager, disk: Json) -> Json:
     return given(datastore=datastore, image=disk["image"], volume=volume, sizeBytes=size, sharing=disk["sharing"])
 
 
+def _network(guest: Json) -> Json | None:
+    return given(address=guest["address"], gateway=guest["gateway"], nameServers=guest["name_servers"]) or None
+
+
+def _customization(guest: Json) -> Json:
+    return given(network=_network(guest), **{field: guest[name] for name, field in CUSTOMIZATION.items()})
+
+
 def _cloud_init(seed: Json) -> Json:
-    network = given(address=seed["address"], gateway=seed["gateway"], nameServers=seed["name_servers"])
     return given(
         hostName=seed["host_name"],
         user=seed["user"],
         sshKeys=seed["ssh_keys"],
         userData=seed["user_data"],
-        network=network or None,
+        network=_network(seed),
     )
 
 
@@ -86,6 +124,9 @@ def require_encryption(task: Task, vm: Json) -> None:
 
 def warn_of_unmet(task: Task, vm: Json) -> None:
     """An edit of these options does nothing to a VM that exists, and must not pass in silence."""
+    origin = vm.get("template")
+    if origin and task.options["template"] not in (None, origin["name"], origin["id"]):
+        task.warn(f"{vm['name']} was deployed from {origin['name']}, and stays so. Make a new VM for another template.")
     sizes = sorted((disk["sizeBytes"] for disk in vm["disks"] if disk["id"] != "seed"), reverse=True)
     wanted = sorted(((disk["size_gib"] or 0) * GIB for disk in task.options["disks"] or []), reverse=True)
     if len(sizes) < len(wanted) or any(size < least for size, least in zip(sizes, wanted)):

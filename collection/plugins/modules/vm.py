@@ -53,6 +53,28 @@ options:
   shutdown_grace_millis: {description: How long its guest may take to shut down., type: int}
   patience_millis: {description: "A shorter patience than the cluster's, or 0 for the cluster's.", type: int}
   cdrom: {description: The image in its drive. An empty text takes the disc out., type: str}
+  template: {description: A new VM gets copies of all its disks and its settings., type: str}
+  template_datastore: {description: For those copies. Default is that of the template., type: str}
+  template_disk_gib: {description: A larger size for the template's first disk., type: int}
+  customization:
+    description: Gives the installed guest of a new VM its own identity without cloud-init.
+    type: dict
+    suboptions:
+      host_name: {description: Default is the VM's name., type: str}
+      domain: {description: The DNS domain of Linux or the domain that Windows joins., type: str}
+      admin_password: {description: Of the Administrator of Windows., type: str}
+      workgroup: {description: For Windows without a domain., type: str}
+      domain_user: {description: Who may join Windows to the domain., type: str}
+      domain_password: {description: Of that user., type: str}
+      organizational_unit: {description: Where Windows joins the domain., type: str}
+      locale: {description: Of Windows such as en-US., type: str}
+      product_key: {description: Of Windows., type: str}
+      time_zone: {description: Of Windows as tzutil lists it., type: str}
+      local_user: {description: A further administrator of Windows., type: str}
+      local_password: {description: Of that user., type: str}
+      address: {description: Of the first card with its prefix. Default is DHCP., type: str}
+      gateway: {description: With I(address)., type: str}
+      name_servers: {description: With I(address)., type: list, elements: str}
   clone_of: {description: A new VM is a copy of this one., type: str}
   firmware_volume: {description: A new VM begins with the TPM that a deleted one has left there., type: str}
   disks:
@@ -62,7 +84,7 @@ options:
     suboptions:
       datastore: {description: Where it lies., type: str, required: true}
       size_gib: {description: An image or a volume brings its own., type: int}
-      image: {description: It begins as a copy of this image or template., type: str}
+      image: {description: It begins as a copy of this image or of a template's first disk., type: str}
       volume: {description: 'A volume, file or LUN that exists.', type: str}
       sharing: {description: Several VMs write to it., type: str, choices: [multi-writer, scsi-reservations]}
   nics:
@@ -157,8 +179,8 @@ def work(task: Task) -> Json:
 
 def create(task: Task, disc: Json | None) -> Json:
     options = task.options
-    if not options["disks"] and not options["clone_of"]:
-        raise Missing("virtual machine", options["name"] + " (a new one needs disks or clone_of)")
+    if not options["disks"] and not options["clone_of"] and not options["template"]:
+        raise Missing("virtual machine", options["name"] + " (a new one needs disks, template or clone_of)")
     if options["clone_of"]:
         original = task.manager.vm(options["clone_of"])
         for name in vm_settings.FIXED:

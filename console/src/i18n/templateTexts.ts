@@ -9,6 +9,14 @@ export const templatesEn = {
   otherDisks: "It also gets copies of the template's other disks: {{sizes}}",
   network: "Network {{number}}",
   asFirstDisk: "That of the first disk",
+  describe: "Version and notes",
+  version: "Version",
+  tagsMean: "Every virtual machine that is deployed gets these tags.",
+  deprecated: "Deprecated",
+  deprecatedMeans: "Whoever deploys it is warned. Name its successor in the notes.",
+  isDeprecated: "This template is deprecated.",
+  deployed: "Deployed VMs",
+  created: "Created",
 };
 
 export const templatesZh: typeof templatesEn = {
@@ -22,6 +30,14 @@ export const templatesZh: typeof templatesEn = {
   otherDisks: "还将获得模板其他磁盘的副本：{{sizes}}",
   network: "网络 {{number}}",
   asFirstDisk: "与第一块磁盘相同",
+  describe: "版本和备注",
+  version: "版本",
+  tagsMean: "每台由此部署的虚拟机都会获得这些标签。",
+  deprecated: "已弃用",
+  deprecatedMeans: "部署时会给出警告。请在备注中写明替代模板。",
+  isDeprecated: "此模板已弃用。",
+  deployed: "已部署的虚拟机",
+  created: "创建时间",
 };
 
 export const customizationEn = {

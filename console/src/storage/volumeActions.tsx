@@ -1,6 +1,6 @@
 import { DeleteOutlined, EditOutlined } from "@ant-design/icons";
 import { type Action, nameOf } from "../actions";
-import { client, succeed, unwrap } from "../api/client";
+import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { store } from "../api/store";
 import { FormDialog } from "../common/FormDialog";
 import { someNames } from "../common/someNames";
@@ -47,12 +47,15 @@ export const volumeActions: Action<Volume>[] = [
   },
 ];
 
+export async function changeVolume(volume: Volume, body: Schemas["VolumeChange"]) {
+  return unwrap("volume", await client.PATCH("/volumes/{volume}", { params: at(volume), body }));
+}
+
 function RenameDialog({ things, onClose }: { things: readonly Volume[]; onClose: () => void }) {
   const words = useWords();
   const volume = things[0] as Volume;
   const save = async (body: { displayName: string }) => {
-    const renamed = unwrap("volume", await client.PATCH("/volumes/{volume}", { params: at(volume), body }));
-    return words.t("thing.saved", { name: nameOf(renamed) });
+    return words.t("thing.saved", { name: nameOf(await changeVolume(volume, body)) });
   };
   return (
     <FormDialog

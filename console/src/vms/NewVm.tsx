@@ -25,6 +25,7 @@ import { start } from "./vmActions";
 interface Wanted extends Guest {
   displayName: string;
   folder?: string | null;
+  tags?: string[];
   isStarted: boolean;
   cpuCores: number;
   memoryGib: number;
@@ -193,6 +194,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             displayName: wanted.displayName.trim(),
             cluster: clusterId,
             ...(wanted.folder ? { folder: wanted.folder } : {}),
+            ...(wanted.tags?.length ? { tags: wanted.tags } : {}),
             cpuCores: wanted.cpuCores,
             memoryBytes: bytesOf(wanted.memoryGib),
             ...(image?.template ? ofTemplate(image) : anew),
@@ -261,6 +263,21 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
               />
             </Form.Item>
           )}
+          {template?.deprecated ? (
+            <Form.Item>
+              <Alert type="warning" showIcon title={words.t("templates.isDeprecated")} description={template.notes} />
+            </Form.Item>
+          ) : null}
+          {template ? (
+            <Form.Item
+              name="tags"
+              label={words.t("vmCard.tags")}
+              extra={template.tags?.map((tag) => `+ ${tag}`).join(" ")}
+              preserve={false}
+            >
+              <Select mode="tags" open={false} tokenSeparators={[",", "，", " "]} />
+            </Form.Item>
+          ) : null}
           {template ? null : (
             <Form.Item name="system" label={words.t("hardware.system")}>
               <Select

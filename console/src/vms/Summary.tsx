@@ -88,6 +88,12 @@ function General({ vm, detail }: Props) {
         ],
         ...(guest?.hostName ? [[words.t("vmPage.hostName"), guest.hostName] as const] : []),
         [words.t("vmPage.system"), guest?.system || systemOf(detail) || unknown],
+        ...(detail.template
+          ? [[words.t("templates.kind"), `${detail.template.name} ${detail.template.version}`] as const]
+          : []),
+        ...(detail.createdAt
+          ? [[words.t("templates.created"), formats.dateTime(Date.parse(detail.createdAt))] as const]
+          : []),
         [words.t("table.protection"), protection],
         [words.t("page.recovery"), <VmRecovery key="recovery" vm={vm} />],
       ]}

@@ -1,4 +1,4 @@
-import { PlusOutlined } from "@ant-design/icons";
+import { PlusOutlined, TagsOutlined } from "@ant-design/icons";
 import { Button, Input, Table, type TableColumnsType } from "antd";
 import { useState } from "react";
 import { useMay } from "../access/identity";
@@ -10,8 +10,9 @@ import { useRowActions } from "../common/useRowActions";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { Stage } from "../storage/VolumeTable";
-import { volumeActions } from "../storage/volumeActions";
+import { placeOfVolume, volumeActions } from "../storage/volumeActions";
 import { useImages, type Volume } from "../storage/volumes";
+import { DescribeTemplate } from "./DescribeTemplate";
 import { DeployDialog } from "./NewVm";
 import { isWhole, otherDisks } from "./templates";
 
@@ -26,7 +27,17 @@ const deploy: Action<Volume> = {
   Dialog: DeployDialog,
 };
 
-const actions = [deploy, ...volumeActions];
+const describe: Action<Volume> = {
+  key: "describe",
+  label: (words) => words.t("templates.describe"),
+  icon: <TagsOutlined />,
+  group: "use",
+  role: "operator",
+  place: placeOfVolume,
+  Dialog: DescribeTemplate,
+};
+
+const actions = [deploy, describe, ...volumeActions];
 
 export function TemplatesPage() {
   const words = useWords();
@@ -83,9 +94,12 @@ function useColumns(): TableColumnsType<Volume> {
         <>
           <strong>{nameOf(image)}</strong>
           {nameOf(image) === image.name ? null : <span className="cell-note">{image.name}</span>}
+          {image.template?.notes ? <span className="cell-note">{image.template.notes}</span> : null}
         </>
       ),
     },
+    { title: words.t("templates.version"), className: "wrap", render: (_, { template }) => template?.version },
+    { ...number, title: words.t("templates.deployed"), render: (_, { template }) => template?.vmCount },
     { ...number, title: words.t("table.cpu"), render: (_, { template }) => template?.cpuCores },
     {
       ...number,
@@ -102,7 +116,13 @@ function useColumns(): TableColumnsType<Volume> {
       title: words.t("table.state"),
       className: "wrap",
       render: (_, image) =>
-        image.stage === "ready" && !isWhole(image) ? words.t("volume.creating") : <Stage volume={image} />,
+        image.stage === "ready" && !isWhole(image) ? (
+          words.t("volume.creating")
+        ) : image.stage === "ready" && image.template?.deprecated ? (
+          words.t("templates.deprecated")
+        ) : (
+          <Stage volume={image} />
+        ),
     },
     {
       title: <span className="visually-hidden">{words.t("templates.deploy")}</span>,

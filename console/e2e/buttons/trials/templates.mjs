@@ -28,6 +28,10 @@ export async function templates({ person, manager }) {
   await manager.volumeIsReady("cast-disk0");
   await manager.volumeIsReady("cast-disk1");
 
+  await person.rightClick(person.row("golden"), "describe");
+  await person.fill({ "templates.version": "2027.01" });
+  await person.submit("volumeActions PATCH /volumes/{volume}");
+  assert.equal((await manager.get("/volumes/golden")).template.version, "2027.01");
   await person.rightClick(person.row("golden"), "rename");
   await person.fill({ "table.name": "黄金模板" });
   await person.submit("volumeActions PATCH /volumes/{volume}");

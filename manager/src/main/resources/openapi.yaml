@@ -1923,6 +1923,7 @@ paths:
         - {name: host, in: query, required: false, schema: {type: string}, description: Only VMs placed on this host}
         - {name: state, in: query, required: false, schema: {type: string}, description: Only VMs in this state; `away` is any state but `running` and `stopped`; `suspended` is `stopped` with saved memory}
         - {name: tag, in: query, required: false, schema: {type: string}, description: Only VMs with this tag}
+        - {name: template, in: query, required: false, schema: {type: string}, description: 'Only VMs that were deployed from the template with this name or id, also if it is gone'}
         - {name: folder, in: query, required: false, schema: {type: string}, description: 'Only VMs directly in this folder (id or path); `/`: those in no folder that the caller sees'}
         - {name: subfolders, in: query, required: false, schema: {type: boolean}, description: 'With `folder`: also those in its subfolders'}
         - {name: datastore, in: query, required: false, schema: {type: string}, description: Only VMs with a disk there}
@@ -4258,6 +4259,11 @@ components:
             hardware: {$ref: '#/components/schemas/Hardware'}
             cluster: {type: string, description: The id of the cluster in which it can be deployed}
             networks: {type: array, items: {type: string}, description: One for each network adapter}
+            version: {type: string, maxLength: 64, description: 'Any text, such as `2027.01`'}
+            notes: {type: string, maxLength: 4000}
+            tags: {type: array, items: {type: string}, description: 'Every VM that is deployed gets them'}
+            deprecated: {type: boolean, description: 'A deployment gets a warning'}
+            vmCount: {type: integer, description: The VMs that were deployed from it and that the caller sees}
             otherDisks: {type: array, items: {$ref: '#/components/schemas/TemplateDisk'}, description: The image itself is the first disk}
         partOf: {$ref: '#/components/schemas/Reference', description: 'The template of which it is a disk or the firmware, and with which it is deleted'}
         taskId: {type: string, description: Only in an answer that begins a task}
@@ -4754,6 +4760,10 @@ components:
     VolumeChange:
       type: object
       properties:
+        version: {type: string, maxLength: 64, description: 'Of a template: any text, such as `2027.01`'}
+        notes: {type: string, maxLength: 4000, description: Of a template}
+        tags: {type: array, items: {type: string}, description: 'Of a template: every VM that is deployed gets them'}
+        deprecated: {type: boolean, description: 'Of a template: a deployment gets a warning'}
         displayName: {$ref: '#/components/schemas/DisplayName'}
     SearchResults:
       type: object
@@ -4813,8 +4823,12 @@ components:
         sizeBytes: {type: integer, description: 'Needed, but for a copy, which is as large as what it is made of, or larger; and for what is fetched'}
         url: {type: string, description: 'Fetch it from this web server, by http or https. Addresses that only this machine reaches are refused.'}
         sha256: {type: string, description: 'What the fetched file must have'}
-        copyOf: {type: string, description: 'Name or id of another volume. No VM may write to it until the copy is made. An image of the first disk of a VM is a template: it keeps that VM''s hardware and firmware.'}
-        templateOf: {type: string, description: 'Name or id of a VM that is off. The volume becomes a template with all its disks and settings. It takes only `datastore`, `cluster` and the names.'}
+        copyOf: {type: string, description: 'Name or id of another volume. No VM may write to it until the copy is made. The copy of a template or an ISO is one too, unless `image` is false. An image of the first disk of a VM is a template: it keeps that VM''s hardware and firmware.'}
+        templateOf: {type: string, description: 'Name or id of a VM that is off. The volume becomes a template with all its disks and settings. It takes only `datastore`, `cluster`, the names and what describes a template.'}
+        version: {type: string, maxLength: 64, description: 'Of a template: any text, such as `2027.01`'}
+        notes: {type: string, maxLength: 4000, description: Of a template}
+        tags: {type: array, items: {type: string}, description: 'Of a template: every VM that is deployed gets them'}
+        deprecated: {type: boolean, description: 'Of a template: a deployment gets a warning'}
         checksum: {type: string, description: 'In place of `sha256`: its SHA-1, SHA-256 or SHA-512, in hexadecimal digits'}
         replaces:
           type: object
@@ -6763,6 +6777,8 @@ components:
         tags: {type: array, items: {type: string}}
         notes: {type: string}
         contact: {type: string, description: Whom to ask about it}
+        createdAt: {type: [string, 'null'], format: date-time, description: 'Not known of a VM that was made before release 0.5.0. A restore keeps it'}
+        template: {$ref: '#/components/schemas/TemplateOrigin'}
         replica: {type: boolean, description: 'It stands for a VM of the peer site, and never starts by itself'}
         encryption: {type: string, enum: [none, partial, full], description: '`full`: every disk that it writes is encrypted, and so is its firmware volume'}
         devices: {type: array, items: {$ref: '#/components/schemas/VmDevice'}, description: 'One for each label of `hardware.passthrough`. Absent: none'}
@@ -6834,6 +6850,14 @@ components:
         arguments: {type: array, items: {type: string}}
         text: {$ref: '#/components/schemas/Translations'}
     ReadinessState: {type: string, enum: [ok, unknown, warning, problem], description: '`unknown`: nobody has measured it, or not lately. `warning`: VMs are protected, but less well than they could be. `problem`: some VM is not protected, or would not be after the next fault.'}
+    TemplateOrigin:
+      type: object
+      description: The template from which a VM or its original was deployed, as it was then. It may be gone
+      required: [id, name, version]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        version: {type: string}
     StartStep:
       type: object
       required: [id, name, displayName, step]
@@ -7282,6 +7306,10 @@ components:
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}
         encrypted: {type: boolean, description: 'Its new disks and its firmware volume get a key of their own. Default: as what it is made of'}
+        tags: {type: array, items: {type: string}, description: Besides those of its template}
+        notes: {type: string, maxLength: 4000}
+        contact: {type: string, maxLength: 200}
+        allowTakenAddress: {type: boolean, description: 'Else a static address is refused that a host or another VM of its network has'}
         firstDiskBytes: {type: integer, description: 'With `template`: a larger size for the first disk'}
         customization: {$ref: '#/components/schemas/Customization'}
         firmwareDatastore: {type: string, description: 'For the volume with the UEFI variables and the TPM state. Default: that of the first writable disk that is no single iSCSI LUN'}

@@ -26,6 +26,7 @@ import io.holdfast.core.volumes.Definitions;
 import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.SnapshotId;
 import io.holdfast.core.volumes.SnapshotPlan;
+import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import java.util.List;
@@ -171,7 +172,8 @@ public sealed interface Request {
         }
     }
 
-    record DescribeVolume(VolumeId volume, String displayName) implements Request {}
+    record DescribeVolume(VolumeId volume, String displayName, Template.@Nullable Description description)
+            implements Request {}
 
     /** Only when no VM has it. No VM can have it from then on, and its file may be removed. */
     record DeleteVolume(VolumeId volume) implements Request {}

@@ -51,6 +51,19 @@ class AnsibleTest {
     }
 
     @Test
+    void aTemplateIsDeployedWithAllItsDisks(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            rig.addTemplate();
+            new Ansible(rig)
+                    .tasks(AutomationRig.example("templates", "yaml", 0))
+                    .succeeds();
+            assertThat(rig.names("/volumes?vm=web7")).containsExactlyInAnyOrder("web7-disk0", "web7-disk1");
+            assertThat(rig.get("/vms/web7/customization").path("state").asText())
+                    .isNotEqualTo("none");
+        }
+    }
+
+    @Test
     void aSharedDiskOutlivesItsFirstMember(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
             new Ansible(rig).playbook("""

@@ -97,6 +97,15 @@ final class AutomationRig implements AutoCloseable {
         manager = start(kind, state, agents, panel);
     }
 
+    /** Adds the template web-2026, which has two disks and a high priority. */
+    void addTemplate() {
+        send("POST", "/vms", """
+                {'name': 'mould', 'cpuCores': 1, 'memoryBytes': 134217728, 'priority': 'high', 'nics': [{'network': 'business'}],
+                 'disks': [{'datastore': 'store', 'sizeBytes': 1048576}, {'datastore': 'store', 'sizeBytes': 2097152}]}""");
+        send("POST", "/volumes", "{'datastore': 'store', 'name': 'web-2026', 'templateOf': 'mould'}");
+        until(() -> !get("/volumes").toString().contains("creating"));
+    }
+
     void addDisc(String name) {
         send(
                 "POST",

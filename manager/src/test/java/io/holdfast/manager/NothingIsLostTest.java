@@ -56,6 +56,7 @@ class NothingIsLostTest extends BackupRoutesRig {
             "next",
             "slots",
             "generation",
+            "origin",
             "nics.mac",
             "disks.datastore.value",
             "disks.volume",
@@ -253,6 +254,7 @@ class NothingIsLostTest extends BackupRoutesRig {
                 "restored", restore(backup, "{'name': 'restored'}"),
                 "clone", send(201, "POST", "/vms", "{'name': 'clone', 'copyOf': 'full'}"));
 
+        assertThat(vm("restored").origin()).isEqualTo(vm("full").origin()).isNotEqualTo(Vm.Origin.UNKNOWN);
         for (String name : answers.keySet()) {
             Map<String, List<Object>> made = fields(vm(name));
             assertThat(warnings(answers.get(name)))

@@ -33,6 +33,24 @@ class OpenTofuTest {
     }
 
     @Test
+    void aTemplateIsDeployedWithAllItsDisksWhichGoWithTheVm(@TempDir Path folder) throws Exception {
+        try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
+            rig.addTemplate();
+            Tofu tofu = new Tofu(rig).write(AutomationRig.example("templates", "hcl", 0));
+            assertThat(tofu.apply().succeeds()).doesNotContain("Warning");
+            assertThat(rig.get("/vms/web7").path("disks").findValuesAsText("sizeBytes"))
+                    .containsExactly("1048576", "2097152", String.valueOf(10 * AutomationRig.GIB));
+            assertThat(rig.vm("web7", "/priority")).isEqualTo("high");
+            assertThat(rig.get("/vms/web7/customization").path("state").asText())
+                    .isNotEqualTo("none");
+            tofu.plansNothing();
+
+            tofu.destroy().succeeds();
+            assertThat(rig.names("/volumes")).noneMatch(name -> name.startsWith("web7"));
+        }
+    }
+
+    @Test
     void devicesKeepTheirWrittenOrderAndAnEmptyListRemovesThem(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
             rig.labelDevices();

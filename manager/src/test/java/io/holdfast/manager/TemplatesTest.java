@@ -6,15 +6,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CopyVolume;
+import io.holdfast.protocol.agent.GuestFacts;
 import io.holdfast.protocol.agent.StartVm;
+import io.holdfast.protocol.agent.UsageSample;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
@@ -136,6 +143,135 @@ class TemplatesTest {
         JsonNode ofOneVolume = send(201, "POST", "/vms", "{'name': 'd', 'template': 'old'}");
         assertThat(ofOneVolume.path("disks")).hasSize(1);
         assertThat(ofOneVolume.path("hardware")).isEqualTo(original.path("hardware"));
+    }
+
+    @Test
+    void aVmRemembersItsTemplateAndGetsItsTags() {
+        template("");
+        send(200, "PATCH", "/volumes/golden", "{'version': '2027.01', 'tags': ['nightly'], 'notes': 'Use silver'}");
+        send(422, "PATCH", "/volumes/golden", "{'tags': ['two words']}");
+        JsonNode made = send(
+                201,
+                "POST",
+                "/vms",
+                "{'name': 'b', 'template': 'golden', 'tags': ['web'], 'hardware': {'diskBus': 'sata'}}");
+        assertThat(made.path("tags")).map(JsonNode::asText).containsExactly("nightly", "web");
+        assertThat(made.at("/hardware/diskBus").asText()).isEqualTo("sata");
+        assertThat(made.has("warnings")).isFalse();
+        assertThat(Instant.parse(made.path("createdAt").asText()))
+                .isAfter(Instant.parse(get("/vms/a").path("createdAt").asText()));
+
+        JsonNode template = send(200, "PATCH", "/volumes/golden", "{'version': '2027.02', 'deprecated': true}")
+                .path("template");
+        assertThat(template.path("notes").asText()).isEqualTo("Use silver");
+        assertThat(template.path("vmCount").asInt()).isOne();
+        assertThat(send(201, "POST", "/vms", "{'name': 'c', 'template': 'golden'}")
+                        .at("/warnings/0/code")
+                        .asText())
+                .isEqualTo("template-deprecated");
+        awaitVolumes();
+        send(201, "POST", "/vms", "{'name': 'd', 'copyOf': 'b'}");
+        send(200, "PATCH", "/vms/b", "{'notes': 'changed'}");
+        send(204, "DELETE", "/volumes/golden", "");
+
+        assertThat(get("/vms/b").path("createdAt")).isEqualTo(made.path("createdAt"));
+        assertThat(manager.get("/vms?template=golden&from=0").items())
+                .map(vm -> vm.path("name").asText() + " "
+                        + vm.at("/template/version").asText())
+                .containsExactly("b 2027.01", "c 2027.02", "d 2027.01");
+    }
+
+    @Test
+    void aCopyOfATemplateIsAWholeTemplateOfItsOwn() {
+        template("'firmware': 'uefi'");
+        send(200, "PATCH", "/volumes/golden", "{'version': '7'}");
+        send(201, "POST", "/datastores", "{'name': 'new', 'sharedPath': {'path': '/srv/new'}}");
+        send(201, "POST", "/volumes", "{'datastore': 'new', 'name': 'moved.1', 'copyOf': 'golden'}");
+        assertThat(send(
+                                201,
+                                "POST",
+                                "/volumes",
+                                "{'datastore': 'shared', 'name': 'disk', 'copyOf': 'golden', 'image': false}")
+                        .has("template"))
+                .isFalse();
+        awaitVolumes();
+        send(204, "DELETE", "/volumes/golden", "");
+        assertThat(manager.get("/volumes?datastore=new").items())
+                .map(volume -> volume.path("name").asText())
+                .containsExactlyInAnyOrder("moved.1", "moved-1-disk1", "moved-1-firmware");
+
+        agents.copies.clear();
+        JsonNode made = send(201, "POST", "/vms", "{'name': 'b', 'template': 'moved.1'}");
+        awaitVolumes();
+        assertThat(made.path("disks").findValuesAsText("sizeBytes")).containsExactly("1048576", "2097152");
+        assertThat(made.at("/template/version").asText()).isEqualTo("7");
+        assertThat(agents.copies)
+                .map(copy -> copy.getSourceVolume() + copy.getFirmware().getVolume())
+                .hasSize(3)
+                .allMatch(file -> file.startsWith("moved"));
+    }
+
+    @Test
+    void aCopyOfAnIsoGoesIntoADriveOrIsNotCalledMade() {
+        template("");
+        send(201, "POST", "/volumes", "{'datastore': 'shared', 'name': 'debian.iso', 'image': true, 'sizeBytes': 4}");
+        agents.transfers.unattended = true;
+        assertThat(manager.send(
+                                "PUT",
+                                "/volumes/debian.iso/content",
+                                "disc",
+                                "Content-Type",
+                                "application/octet-stream")
+                        .status())
+                .isEqualTo(200);
+        JsonNode copy =
+                send(201, "POST", "/volumes", "{'datastore': 'shared', 'name': 'second', 'copyOf': 'debian.iso'}");
+        awaitVolumes();
+        assertThat(copy.path("file").asText()).endsWith(".iso");
+        send(200, "POST", "/vms/a/actions/disc", "{'disc': {'datastore': 'shared', 'volume': 'second'}}");
+
+        send(422, "POST", "/volumes", "{'datastore': 'shared', 'name': 'x', 'copyOf': 'second', 'encrypted': true}");
+        send(201, "POST", "/volumes", "{'datastore': 'shared', 'name': 'of-old-agent', 'copyOf': 'second'}");
+        until(() -> get("/volumes/of-old-agent")
+                .at("/progress/failure/code")
+                .asText()
+                .equals("iso-copy-old-agent"));
+    }
+
+    @Test
+    void aTakenAddressIsRefusedAlsoSideBySide() throws Exception {
+        template("");
+        List<Callable<Integer>> deployments = IntStream.range(0, 4)
+                .<Callable<Integer>>mapToObj(number -> () -> manager.post(
+                                "/vms",
+                                "{'name': 'p%d', 'template': 'golden', 'customization': {%s}}"
+                                        .formatted(number, ADDRESS)
+                                        .replace('\'', '"'))
+                        .status())
+                .toList();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            assertThat(threads.invokeAll(deployments))
+                    .map(Future::resultNow)
+                    .containsExactlyInAnyOrder(201, 409, 409, 409);
+        }
+        String cloud =
+                "{'name': 'c', 'template': 'golden', %s 'cloudInit': {'userData': '#cloud-config', " + ADDRESS + "}}";
+        assertThat(send(409, "POST", "/vms/preview", cloud.formatted(""))
+                        .path("code")
+                        .asText())
+                .isEqualTo("address-taken");
+        send(200, "POST", "/vms/preview", cloud.formatted("'disconnected': true,"));
+        send(201, "POST", "/vms", cloud.formatted("'allowTakenAddress': true,"));
+        deploy(409, "host", "'network': {'address': '10.0.0.1/24'}");
+
+        start("a");
+        GuestFacts says = GuestFacts.newBuilder().addAddresses("2001:db8::9").build();
+        agents.sample(
+                cluster.host(cluster.hostOf("a")),
+                UsageSample.newBuilder()
+                        .putGuests(get("/vms/a").path("id").asText(), says)
+                        .build());
+        deploy(409, "six", "'network': {'address': '2001:DB8:0::9/64'}");
     }
 
     @Test

@@ -439,6 +439,11 @@ final class TwinHost {
                 world.copies.add(volume);
                 make(volume.getFile(), volume.getSizeBytes(), result);
                 share(volume.getShared(), volume.getFile(), result);
+                if (volume.getRaw()
+                        && result.hasDiskContent()
+                        && !volume.getFile().startsWith("of-old-agent")) {
+                    result.getDiskContentBuilder().setFormat("raw");
+                }
             }
             case MIRROR_DISK -> {
                 world.files.add(command.getMirrorDisk().getTarget().getVolume());

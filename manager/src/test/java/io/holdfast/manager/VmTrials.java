@@ -272,6 +272,9 @@ final class VmTrials {
         trials.type("template create imported silver --datastore shared", "silver");
         trials.type("template list", "silver", "golden");
         trials.type("template rename silver Silver-2026", "Silver-2026");
+        trials.type("template set silver --template-version 2026.3 --deprecated true --notes old", "silver");
+        trials.type("template show silver", "2026.3", "old");
+        trials.type("template set silver --deprecated false", "silver");
         trials.type("template deploy silver deployed --cpu 1 --customize --domain example.com", "deployed");
         trials.type("vm customization deployed", "deployed");
         trials.type("vm customization deployed --dismiss", "deployed");

@@ -43,6 +43,7 @@ public final class VolumeCopy extends FollowedWork {
                 draft.copy(
                         source,
                         asked.getSizeBytes(),
+                        asked.getRaw(),
                         arguments -> convert(arguments, this::tell, asked.getSourceDatastore(), asked.getDatastore()),
                         this::giveUp);
             }

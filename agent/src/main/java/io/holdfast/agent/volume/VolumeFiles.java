@@ -127,9 +127,20 @@ public final class VolumeFiles {
         public void copy(
                 VolumeStore.Source source, long sizeBytes, VolumeStore.Converter converter, Consumer<String> giveUp)
                 throws IOException, InterruptedException {
+            copy(source, sizeBytes, false, converter, giveUp);
+        }
+
+        /** @param raw it stays a raw image, where the storage would make a QCOW2 */
+        public void copy(
+                VolumeStore.Source source,
+                long sizeBytes,
+                boolean raw,
+                VolumeStore.Converter converter,
+                Consumer<String> giveUp)
+                throws IOException, InterruptedException {
             requireNoDecryption(!Encryption.keysIn(source.image().argument()).isEmpty(), file);
             requireRoom(source, sizeBytes);
-            copy(source, sizeBytes, arguments -> {
+            copy(source, sizeBytes, raw, arguments -> {
                 if (allocation(datastore) != Allocation.AT_EACH_WRITE) {
                     converter.convert(arguments); // The volume has its room already.
                     return;
@@ -143,7 +154,7 @@ public final class VolumeFiles {
             });
         }
 
-        private void copy(VolumeStore.Source source, long sizeBytes, VolumeStore.Converter converter)
+        private void copy(VolumeStore.Source source, long sizeBytes, boolean raw, VolumeStore.Converter converter)
                 throws IOException, InterruptedException {
             if (inContainer()) {
                 create(sizeBytes);
@@ -155,6 +166,9 @@ public final class VolumeFiles {
             } else if (shared) {
                 create(sizeBytes);
                 converter.convert(source.between(List.of("-n", "--target-is-zero", "-O", "raw"), image().argument()));
+            } else if (raw && format() == DiskFormat.DISK_QCOW2) {
+                converter.convert(
+                        source.between(List.of("-O", "raw"), path(sizeBytes).toString()));
             } else {
                 store.copy(source, name, sizeBytes, converter);
             }
@@ -236,7 +250,7 @@ public final class VolumeFiles {
             if (upload != null) {
                 Spool.Stored stored = Spool.stored(upload);
                 requireRoom(stored.source(), stored.sizeBytes());
-                copy(stored.source(), stored.sizeBytes(), Spool.converter(Drivers.of(datastore)));
+                copy(stored.source(), stored.sizeBytes(), false, Spool.converter(Drivers.of(datastore)));
             }
             store.complete(name);
             var content = content(datastore, name, shared);

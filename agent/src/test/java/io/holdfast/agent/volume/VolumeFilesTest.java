@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -170,6 +171,32 @@ public class VolumeFilesTest {
         }
         copy.run();
         return answers.getFirst();
+    }
+
+    @Test
+    void aRawCopyHasTheSameBytes() throws IOException {
+        byte[] content = new byte[3 * 2048];
+        Arrays.fill(content, 2048, 4096, (byte) 7);
+        Files.write(folder.resolve("a.iso"), content);
+        List<CommandResult> answers = new ArrayList<>();
+        CopyVolume.Builder asked = CopyVolume.newBuilder()
+                .setDatastore(datastore())
+                .setFile("b.iso")
+                .setSourceDatastore(datastore())
+                .setSourceVolume("a.iso")
+                .setSourceFormat(DiskFormat.DISK_RAW)
+                .setSizeBytes(content.length)
+                .setRaw(true);
+        VolumeCopy copy = new VolumeCopy(
+                Command.newBuilder().setOperationId("op").setCopyVolume(asked).build(), volumes(), answers::add);
+        copy.beforeStart(new SilentCall());
+        copy.greet();
+        copy.run();
+
+        assertThat(answers.getFirst().getDiskContent().getFormat())
+                .as(answers.getFirst().getMessage())
+                .isEqualTo("raw");
+        assertThat(folder.resolve("b.iso")).hasBinaryContent(content);
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class TemplateCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with templates: list, create, deploy, rename or delete");
+        throw root.wrong("say what to do with templates: list, show, create, deploy, set or delete");
     }
 
     @Command(name = "list", description = "All templates")
@@ -39,11 +39,14 @@ public final class TemplateCommands implements Runnable {
         Session session = root.session();
         String path = ApiClient.query("/volumes", Map.of("cluster", cluster, "template", "true"));
         return session.show(session.api().get(path), Api.ListVolumesAnswer::new, answer -> {
-            Table table = session.table("name", ">cpu", ">memory", ">disks", ">size", "datastore", "stage");
+            Table table = session.table(
+                    "name", "version", ">vms", ">cpu", ">memory", ">disks", ">size", "datastore", "stage");
             for (Api.Volume image : NameOrder.byName(answer.items(), Api.Volume::name)) {
                 List<Api.TemplateDisk> others = image.template().otherDisks();
                 table.row(
                         Names.both(image.name(), image.displayName()),
+                        View.value(image.template().version()),
+                        View.value(image.template().vmCount()),
                         View.value(image.template().cpuCores()),
                         View.size(image.template().memoryBytes()),
                         View.value(1 + others.size()),
@@ -57,7 +60,10 @@ public final class TemplateCommands implements Runnable {
                                 image.stage().equals("ready")
                                                 && !others.stream().allMatch(Api.TemplateDisk::ready)
                                         ? "creating"
-                                        : image.stage()));
+                                        : image.stage().equals("ready")
+                                                        && image.template().deprecated()
+                                                ? "deprecated"
+                                                : image.stage()));
             }
             table.print(session.terminal(), session.words().of("none.templates"));
         });
@@ -72,7 +78,8 @@ public final class TemplateCommands implements Runnable {
             @Parameters(paramLabel = "NAME", description = "Of the template") String name,
             @Option(names = "--datastore", paramLabel = "NAME", description = "Default: that of the first disk")
                     @Nullable
-                    String datastore) {
+                    String datastore,
+            @Mixin TemplateDescription description) {
         Session session = root.session();
         Api.Vm original = session.api().read(ApiClient.path("vms", vm), Api.Vm::new);
         Api.Disk first = original.disks().stream().findFirst().orElseGet(Api.Disk::new);
@@ -82,14 +89,9 @@ public final class TemplateCommands implements Runnable {
                 .name(Names.isDisplayName(name) ? null : name)
                 .displayName(Names.isDisplayName(name) ? name : null)
                 .templateOf(original.id());
+        body.setAll(description.given());
         Api.Volume image = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new);
-        for (Api.TemplateDisk disk : image.template().otherDisks()) {
-            String answer = VolumeProgress.follow(session, disk.id(), disk.name());
-            if (!VolumeProgress.made(answer)) {
-                return VolumeProgress.end(session, answer, name);
-            }
-        }
-        String answer = VolumeProgress.follow(session, image.id(), name);
+        String answer = VolumeProgress.followWithParts(session, image, name);
         return VolumeProgress.made(answer)
                 ? session.done(
                         answer,
@@ -146,7 +148,49 @@ public final class TemplateCommands implements Runnable {
         return then.follow(session, session.api().post("/vms", body.json()));
     }
 
-    @Command(name = "rename", description = "Changes its display name")
+    @Command(name = "show", description = "One template with its version, notes and tags")
+    int show(@Parameters(paramLabel = "TEMPLATE", description = "Name or id") String template) {
+        Session session = root.session();
+        return session.show(
+                find(session, template).toString(),
+                Api.Volume::new,
+                image -> session.details()
+                        .add("name", Names.both(image.name(), image.displayName()))
+                        .add("version", image.template().version())
+                        .add("deprecated", View.yesNo(session, image.template().deprecated()))
+                        .add("vms", View.value(image.template().vmCount()))
+                        .add("datastore", image.datastore().name())
+                        .add("tags", String.join(" ", image.template().tags()))
+                        .add("notes", image.template().notes())
+                        .print());
+    }
+
+    @Command(
+            name = "set",
+            description = "Changes what is said about it; what is not given stays",
+            footer = {"", "Example: template set web-2026 --deprecated true --notes 'Use web-2027'"})
+    int set(
+            @Parameters(paramLabel = "TEMPLATE", description = "Name or id") String template,
+            @Option(names = "--display-name", paramLabel = "TEXT", description = Names.DISPLAY) @Nullable
+                    String displayName,
+            @Option(
+                            names = "--deprecated",
+                            paramLabel = "true|false",
+                            arity = "1",
+                            description = "Deployments get a warning")
+                    @Nullable
+                    Boolean deprecated,
+            @Mixin TemplateDescription description) {
+        Api.VolumeChange body = description.given().displayName(displayName).deprecated(deprecated);
+        if (body.json().isEmpty()) {
+            throw root.wrong("say what to change; template set --help lists the settings");
+        }
+        Session session = root.session();
+        String path = ApiClient.path("volumes", find(session, template).id());
+        return session.done(session.api().patch(path, body.json()), "template.changed", template);
+    }
+
+    @Command(name = "rename", hidden = true, description = "Changes its display name")
     int rename(
             @Parameters(paramLabel = "TEMPLATE", description = "Name or id") String template,
             @Parameters(paramLabel = "TEXT", description = Names.DISPLAY) String displayName) {

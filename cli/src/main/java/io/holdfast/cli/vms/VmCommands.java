@@ -184,7 +184,7 @@ public final class VmCommands implements Runnable {
     int template(
             @Parameters(paramLabel = "VM", description = "Name or id") String vm,
             @Parameters(paramLabel = "NAME", description = "Of the template") String name) {
-        return new TemplateCommands(root).create(vm, name, null);
+        return new TemplateCommands(root).create(vm, name, null, new TemplateDescription());
     }
 
     @Command(name = "customization", description = "Shows how the customization of a new VM's guest stands")

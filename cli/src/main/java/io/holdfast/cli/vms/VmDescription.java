@@ -3,6 +3,7 @@ package io.holdfast.cli.vms;
 import io.holdfast.api.Api;
 import io.holdfast.cli.command.Details;
 import io.holdfast.cli.command.Names;
+import io.holdfast.cli.command.View;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -52,7 +53,9 @@ final class VmDescription {
     }
 
     static Details show(Details details, Api.Vm vm) {
-        return details.add("tags", String.join(" ", vm.tags()))
+        return details.add("created", View.instant(vm.createdAt()))
+                .add("template", (vm.template().name() + " " + vm.template().version()).strip())
+                .add("tags", String.join(" ", vm.tags()))
                 .add("contact", vm.contact())
                 .add("notes", vm.notes());
     }

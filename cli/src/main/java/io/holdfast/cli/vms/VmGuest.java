@@ -47,6 +47,9 @@ final class VmGuest {
     @Nullable
     String address;
 
+    @Option(names = "--allow-taken-address", description = "Also if another VM seems to have that address")
+    boolean allowTaken;
+
     @Option(names = "--gateway", paramLabel = "ADDRESS")
     @Nullable
     String gateway;
@@ -76,6 +79,7 @@ final class VmGuest {
         if (address == null && (gateway != null || nameServers != null)) {
             throw root.wrong("--gateway and --dns need --address");
         }
+        body.allowTakenAddress(allowTaken ? true : null);
         Api.Customization custom = customization.given(root);
         if (customization.asked) {
             if (user != null || userData != null || keys != null) {

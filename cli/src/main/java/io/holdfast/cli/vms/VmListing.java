@@ -54,6 +54,9 @@ final class VmListing {
             description = "Only those with this tag")
     String tag = "";
 
+    @Option(names = "--from-template", paramLabel = "TEMPLATE", description = "Only those deployed from it")
+    String template = "";
+
     @Option(
             names = {"--state", "--in-state"},
             paramLabel = "STATE",
@@ -79,13 +82,14 @@ final class VmListing {
         filter.put("datastore", datastore);
         filter.put("network", network);
         filter.put("tag", tag);
+        filter.put("template", template);
         filter.put("state", state);
         return session.show(session.api().get(ApiClient.query("/vms", filter)), Api.ListVmsAnswer::new, answer -> {
             List<Api.Vm> vms = NameOrder.byName(answer.items(), Api.Vm::name);
             format.print(
                     session,
                     format.csv() ? wide(session, vms) : narrow(session, vms),
-                    (tag + state).isEmpty() ? "none.vms" : "none.fits");
+                    (tag + template + state).isEmpty() ? "none.vms" : "none.fits");
         });
     }
 

@@ -39,6 +39,10 @@ public final class VmSelector {
     @Nullable
     String cluster;
 
+    @Option(names = "--from-template", paramLabel = "TEMPLATE", description = "Select those deployed from it")
+    @Nullable
+    String template;
+
     @Option(names = "--in-state", paramLabel = "STATE", description = "Select those in this state, as in vm list")
     @Nullable
     String state;
@@ -92,6 +96,7 @@ public final class VmSelector {
         put(root, query, "--on-host", "host", host);
         put(root, query, "--on-datastore", "datastore", datastore);
         put(root, query, "--in-cluster", "cluster", cluster);
+        put(root, query, "--from-template", "template", template);
         put(root, query, "--in-state", "state", state);
         if (folder != null && !folder.equals("/")) {
             query.put("subfolders", "true");

@@ -77,7 +77,7 @@ public final class VolumeCommands implements Runnable {
 
     @Command(
             name = "copy",
-            description = "Makes a disk of another one; VMs that write to that one must be off, and wait",
+            description = "Copies a disk, a template or an ISO; VMs that write to it must be off, and wait",
             footer = {"", "Example: volume copy web1-data web2-data"})
     int copy(
             @Parameters(paramLabel = "VOLUME", description = "Name or id") String volume,
@@ -85,6 +85,10 @@ public final class VolumeCommands implements Runnable {
             @Option(names = "--datastore", paramLabel = "NAME", description = "Default: where the other one is")
                     @Nullable
                     String datastore,
+            @Option(
+                            names = "--as-disk",
+                            description = "Of a template or an ISO: a writable disk; of a template, its first")
+                    boolean asDisk,
             @Mixin SharingOption sharing,
             @Mixin EncryptionOption encryption) {
         Session session = root.session();
@@ -98,11 +102,11 @@ public final class VolumeCommands implements Runnable {
                 .datastore(where)
                 .name(name)
                 .copyOf(volume)
+                .image(asDisk ? false : null)
                 .sharing(sharing.mode)
                 .encrypted(encryption.given());
-        String id = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new)
-                .id();
-        return VolumeProgress.end(session, VolumeProgress.follow(session, id, name), name);
+        Api.Volume copy = Json.parse(session.api().post("/volumes", body.json()), Api.Volume::new);
+        return VolumeProgress.end(session, VolumeProgress.followWithParts(session, copy, name), name);
     }
 
     @Command(
@@ -169,7 +173,7 @@ public final class VolumeCommands implements Runnable {
             @Option(names = "--datastore", paramLabel = "NAME") @Nullable String datastore,
             @Mixin SharingOption sharing,
             @Mixin EncryptionOption encryption) {
-        return copy(volume, name, datastore, sharing, encryption);
+        return copy(volume, name, datastore, false, sharing, encryption);
     }
 
     @Command(name = "show", description = "One disk or ISO")

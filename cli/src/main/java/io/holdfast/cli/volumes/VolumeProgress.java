@@ -37,6 +37,17 @@ public final class VolumeProgress {
         }
     }
 
+    /** The same for a volume that may be a template, which is whole only with its other disks. */
+    public static String followWithParts(Session session, Api.Volume volume, String name) {
+        for (Api.TemplateDisk disk : volume.template().otherDisks()) {
+            String answer = follow(session, disk.id(), disk.name());
+            if (!made(answer)) {
+                return answer;
+            }
+        }
+        return follow(session, volume.id(), name);
+    }
+
     /** The copy of a disk that moves is ready before its guest goes on. Until then, the VM takes no other work. */
     private static boolean switches(String answer) {
         return made(answer) && Json.parse(answer, Api.Volume::new).json().hasNonNull("progress");

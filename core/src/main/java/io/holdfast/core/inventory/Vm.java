@@ -53,7 +53,8 @@ public record Vm(
         CpuAllocation cpu,
         boolean nestedVirtualization,
         @Nullable Replica replica,
-        long generation) {
+        long generation,
+        Origin origin) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
 
@@ -68,6 +69,29 @@ public record Vm(
      * Changes that a running VM can't take. Its record stays what the live run is, for proofs and capacity go by that.
      */
     public record NextStart(int cpuCores, long memoryBytes, Hardware hardware) {}
+
+    /**
+     * Where a VM came from. It outlives its template, so it keeps that template's name and version as they were.
+     *
+     * @param createdWallMillis 0: not known
+     * @param templateId empty: it is of no template
+     * @param address the static address that its guest was given, without a prefix; empty: none
+     */
+    public record Origin(
+            long createdWallMillis, String templateId, String templateName, String templateVersion, String address) {
+        public static final Origin UNKNOWN = new Origin(0, "", "", "", "");
+
+        /** Stands in a request for the time at which the core adds the VM. */
+        public static final long NOW = -1;
+
+        public Origin withCreated(long wallMillis) {
+            return new Origin(wallMillis, templateId, templateName, templateVersion, address);
+        }
+
+        public Origin withAddress(String other) {
+            return new Origin(createdWallMillis, templateId, templateName, templateVersion, other);
+        }
+    }
 
     /** A VM without notes. */
     public Vm(
@@ -109,7 +133,8 @@ public record Vm(
                 CpuAllocation.USUAL,
                 false,
                 null,
-                0);
+                0,
+                Origin.UNKNOWN);
     }
 
     /** A VM of the kind that all were once. */

@@ -33,6 +33,7 @@ public final class VmBuilder {
     private boolean nestedVirtualization;
     private @Nullable Replica replica;
     private long generation;
+    private Vm.Origin origin;
 
     VmBuilder(Vm vm) {
         id = vm.id();
@@ -61,6 +62,7 @@ public final class VmBuilder {
         nestedVirtualization = vm.nestedVirtualization();
         replica = vm.replica();
         generation = vm.generation();
+        origin = vm.origin();
     }
 
     public VmBuilder id(VmId other) {
@@ -188,6 +190,11 @@ public final class VmBuilder {
         return this;
     }
 
+    public VmBuilder origin(Vm.Origin other) {
+        origin = other;
+        return this;
+    }
+
     public Vm build() {
         return new Vm(
                 id,
@@ -215,6 +222,7 @@ public final class VmBuilder {
                 cpu,
                 nestedVirtualization,
                 replica,
-                generation);
+                generation,
+                origin);
     }
 }

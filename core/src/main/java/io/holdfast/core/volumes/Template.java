@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,8 @@ public record Template(
         List<Nic> nics,
         List<Slot> slots,
         @Nullable VolumeId firmware,
-        @Nullable Whole whole) {
+        @Nullable Whole whole,
+        Description description) {
     /**
      * The rest of a template that has all disks of its VM.
      *
@@ -33,6 +35,22 @@ public record Template(
     public record Whole(Vm vm, List<VolumeId> otherDisks) {
         public Whole {
             otherDisks = List.copyOf(otherDisks);
+        }
+    }
+
+    /**
+     * What people say about a template.
+     *
+     * @param tags every VM that is deployed gets them
+     * @param deprecated a deployment gets a warning
+     */
+    public record Description(String version, String notes, List<String> tags, boolean deprecated) {
+        public static final Description NONE = new Description("", "", List.of(), false);
+        public static final int MAX_VERSION_LENGTH = 64;
+        public static final int MAX_NOTES_LENGTH = 4000;
+
+        public Description {
+            tags = tags.stream().distinct().sorted().toList();
         }
     }
 
@@ -50,11 +68,32 @@ public record Template(
                 vm.nics(),
                 Slots.of(vm).all(),
                 firmware,
-                null);
+                null,
+                Description.NONE);
     }
 
     public Template with(@Nullable Whole rest) {
-        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, rest);
+        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, rest, description);
+    }
+
+    public Template withDescription(Description other) {
+        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, whole, other);
+    }
+
+    /** Returns this template with other volumes as its parts. */
+    public Template withParts(UnaryOperator<VolumeId> copyOf) {
+        return new Template(
+                cpuCores,
+                memoryBytes,
+                hardware,
+                nics,
+                slots,
+                firmware == null ? null : copyOf.apply(firmware),
+                whole == null
+                        ? null
+                        : new Whole(
+                                whole.vm(), otherDisks().stream().map(copyOf).toList()),
+                description);
     }
 
     public List<VolumeId> otherDisks() {

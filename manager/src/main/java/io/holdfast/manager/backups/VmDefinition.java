@@ -185,6 +185,15 @@ public final class VmDefinition {
                 .put("memoryBytes", vm.memoryBytes());
         VmSettings.put(json, vm);
         json.put(DisplayNames.FIELD, vm.displayName()).put("folder", vm.folder());
+        Vm.Origin origin = vm.origin();
+        if (!origin.equals(Vm.Origin.UNKNOWN)) {
+            json.putObject("origin")
+                    .put("createdMillis", origin.createdWallMillis())
+                    .put("templateId", origin.templateId())
+                    .put("templateName", origin.templateName())
+                    .put("templateVersion", origin.templateVersion())
+                    .put("address", origin.address());
+        }
         ArrayNode nics = json.putArray("nics");
         for (Nic nic : vm.nics()) {
             nics.addObject().put("network", nic.network()).put("mac", nic.mac()).put("connected", nic.connected());
@@ -350,9 +359,21 @@ public final class VmDefinition {
                         .requested(RequestedState.STOPPED)
                         .displayName(name.equals(name()) ? vm.displayName() : "")
                         .folder(fields.text("folder", ""))
+                        .origin(readOrigin())
                         .limits(TuningFields.OF_BACKUP.limits(fields, IoLimits.NONE))
                         .build(),
                 volumes);
+    }
+
+    private Vm.Origin readOrigin() {
+        return fields.object("origin") instanceof Fields origin
+                ? new Vm.Origin(
+                        origin.number("createdMillis"),
+                        origin.text("templateId"),
+                        origin.text("templateName"),
+                        origin.text("templateVersion"),
+                        origin.text("address"))
+                : Vm.Origin.UNKNOWN;
     }
 
     /** One disk as a new volume. The same seed gives the same volume id. */

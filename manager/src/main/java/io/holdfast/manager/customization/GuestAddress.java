@@ -105,7 +105,7 @@ public record GuestAddress(String address, String gateway, List<String> nameServ
         }
     }
 
-    String withoutPrefix() {
+    public String withoutPrefix() {
         return address.substring(0, address.indexOf('/'));
     }
 

@@ -59,6 +59,15 @@ final class AddedFields {
             Field.of(ofFeature("keys.KeyServer"), "sealedPassword", "\"\""),
             Field.of(Volume.class, "template", "null"),
             Field.of(Template.class, "whole", "null"),
+            Field.of(
+                    Template.class,
+                    "description",
+                    "{\"version\":\"\",\"notes\":\"\",\"tags\":[],\"deprecated\":false}"),
+            Field.of(
+                    Vm.class,
+                    "origin",
+                    "{\"createdWallMillis\":0,\"templateId\":\"\",\"templateName\":\"\",\"templateVersion\":\"\","
+                            + "\"address\":\"\"}"),
             Field.of(Volume.Source.Copy.class, "snapshot", "null"),
             Field.of(Forgotten.class, "datastores", "[]"),
             Field.of(Forgotten.class, "networks", "[]"),

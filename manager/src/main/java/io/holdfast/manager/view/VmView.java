@@ -99,6 +99,8 @@ public final class VmView {
         VmSettings.put(json, vm);
         result.displayName(vm.title())
                 .folder(References.folder(folders.get(), state, vm.folder()))
+                .createdAt(Texts.instant(vm.origin().createdWallMillis()))
+                .template(template(vm.origin()))
                 .encryption(EncryptionView.state(vm))
                 .plainOriginals(encryption.plainOriginals(state, vm))
                 .devices(DeviceView.of(state, vm, placement))
@@ -112,6 +114,15 @@ public final class VmView {
                 .unverified(unverified == null ? null : Texts.of(unverified.message(), unverified.arguments()));
         samples.addTo(result, state, vm.id());
         return json;
+    }
+
+    public static Api.@Nullable TemplateOrigin template(Vm.Origin origin) {
+        return origin.templateId().isEmpty()
+                ? null
+                : new Api.TemplateOrigin()
+                        .id(origin.templateId())
+                        .name(origin.templateName())
+                        .version(origin.templateVersion());
     }
 
     private static boolean suspended(State state, Vm vm) {

@@ -95,7 +95,8 @@ public final class NewVm {
                         .filter(other -> !other.id().equals(id))
                         .map(Vm::name));
         String folder = folder(fields);
-        vm = customized(read(fields), fields)
+        Vm plain = customized(read(fields), fields);
+        vm = NewOrigin.apply(state, fields, plain, cloned, doubts::add)
                 .but()
                 .displayName(DisplayNames.read(fields, "", name))
                 .folder(folder)
@@ -281,7 +282,12 @@ public final class NewVm {
         if (template == null) {
             hardware = HardwareFields.of(fields, state, !from.kernel().isEmpty());
         } else {
-            hardware = model == null ? HardwareFields.of(fields, state, template.hardware()) : template.hardware();
+            hardware = model == null || (deployed != null && fields.has("hardware"))
+                    ? HardwareFields.of(fields, state, template.hardware())
+                    : template.hardware();
+            if (deployed != null && hardware.bootDisks().isEmpty()) {
+                hardware = hardware.withBootDisks(template.hardware().bootDisks());
+            }
         }
         if (template != null && fields.flag("disconnected", false)) {
             hardware = hardware.withPassthrough(List.of()); // A passed card has no link that could be cut.
@@ -319,7 +325,8 @@ public final class NewVm {
         VmSettings.checkPatience(
                 state.cluster().settings(), model == null ? HaSettings.DEFAULT : model.ha(), result.ha());
         Vm placed = template == null ? result : template.placed(result);
-        return model == null ? HardwareFields.withKnownBootDisks(placed, List.of()) : placed;
+        return HardwareFields.withKnownBootDisks(
+                placed, model == null ? List.of() : model.hardware().bootDisks());
     }
 
     /** Windows finds its answer file in the drive. */

@@ -37,6 +37,12 @@ final class VmFilter {
         if (context.queryParam("tag") instanceof String tag) {
             conditions.add((_, vm) -> vm.tags().contains(tag));
         }
+        if (context.queryParam("template") instanceof String template) {
+            // The template itself may be gone.
+            conditions.add((_, vm) -> !template.isEmpty()
+                    && (vm.origin().templateId().equals(template)
+                            || vm.origin().templateName().equals(template)));
+        }
         boolean deep = Boolean.TRUE.equals(Page.flag(context, "subfolders"));
         if (context.queryParam("folder") instanceof String folder) {
             if (!Directory.isRoot(folder)) {

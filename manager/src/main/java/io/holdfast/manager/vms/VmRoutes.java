@@ -65,6 +65,7 @@ public final class VmRoutes {
     private final VmCreations creations;
     private final AdmissionControl admission;
     private final LastPolicy lastPolicy;
+    private final StaticAddresses addresses;
     /** Hears of each VM that a person has deleted. */
     private final Consumer<VmId> deleted;
 
@@ -95,6 +96,7 @@ public final class VmRoutes {
         this.view = view;
         this.look = look;
         this.lastPolicy = lastPolicy;
+        addresses = new StaticAddresses(view.samples(), customizer::unfinished);
     }
 
     /** Its operations. */
@@ -143,7 +145,17 @@ public final class VmRoutes {
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = directory.clusterOf(fields, "folder");
         NewVm asked = new NewVm(id, fields, loop.state(), clusters.states());
+        boolean mayBeTaken = fields.flag(StaticAddresses.OVERRIDE, false);
         fields.end();
+        if (mayBeTaken) {
+            add(context, loop, asked);
+        } else {
+            addresses.claim(loop::state, asked.vm(), () -> add(context, loop, asked));
+        }
+    }
+
+    private void add(Context context, ClusterLoop loop, NewVm asked) {
+        VmId id = asked.vm().id();
         creations.finishLeftovers(context, loop, asked);
         Request.AddSnapshot snapshot = asked.snapshot();
         if (snapshot != null && !loop.state().snapshots().containsKey(snapshot.id())) {
@@ -181,7 +193,11 @@ public final class VmRoutes {
         ClusterLoop loop = directory.clusterOf(fields, "folder");
         State state = loop.state();
         NewVm asked = new NewVm(new VmId(UUID.randomUUID().toString()), fields, state, clusters.states());
+        boolean mayBeTaken = fields.flag(StaticAddresses.OVERRIDE, false);
         fields.end();
+        if (!mayBeTaken) {
+            addresses.requireFree(state, asked.vm());
+        }
         if (asked.needsKey()) {
             works.keys().requireReady();
         }

@@ -11,6 +11,7 @@ public enum VmText implements Catalogue {
     TPM_STATE,
     GUEST_NOT_FROZEN,
     TEMPLATE_FIRST_DISK,
+    TEMPLATE_DEPRECATED,
     NO_MIGRATION,
     USER_DATA_KIND,
     USER_DATA_DEEP,

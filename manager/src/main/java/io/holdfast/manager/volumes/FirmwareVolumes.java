@@ -175,13 +175,19 @@ public final class FirmwareVolumes {
         State state = loop.state();
         Vm vm = volume.image() && volume.source() instanceof Source.Copy copy ? bootingFrom(state, copy) : null;
         if (vm != null) {
-            addTemplate(context, loop, vm, List.of(volume), null);
+            addTemplate(context, loop, vm, List.of(volume), null, Template.Description.NONE);
         }
         return vm != null;
     }
 
     /** @param disks the image, and then the other disks */
-    void addTemplate(Context context, ClusterLoop loop, Vm vm, List<Volume> disks, Template.@Nullable Whole whole) {
+    void addTemplate(
+            Context context,
+            ClusterLoop loop,
+            Vm vm,
+            List<Volume> disks,
+            Template.@Nullable Whole whole,
+            Template.Description description) {
         State state = loop.state();
         Volume first = disks.getFirst();
         if (state.volumes().containsKey(first.id())) {
@@ -192,8 +198,9 @@ public final class FirmwareVolumes {
                         .encryptedWith(first.encrypted() ? first.keyId() : vm.keyId())
                         .madeOf(of(vm, false))
                 : null;
-        Volume image = first.withTemplate(
-                Template.of(vm, firmware == null ? null : firmware.id()).with(whole));
+        Volume image = first.withTemplate(Template.of(vm, firmware == null ? null : firmware.id())
+                .with(whole)
+                .withDescription(description));
         List<Request> requests = new ArrayList<>(List.of(new Request.AddVolume(image)));
         Stream.concat(disks.stream().skip(1), Stream.ofNullable(firmware))
                 .forEach(part -> requests.add(new Request.AddVolume(part)));

@@ -54,6 +54,14 @@ record NewTemplate(Vm vm, List<Volume> volumes) {
         return new NewTemplate(vm, volumes);
     }
 
+    static Template.Description readDescription(Fields fields, Template.Description present) {
+        return new Template.Description(
+                fields.text("version", present.version()),
+                fields.text("notes", present.notes()),
+                fields.has("tags") ? fields.texts("tags") : present.tags(),
+                fields.flag("deprecated", present.deprecated()));
+    }
+
     /** The seed tells cloud-init who the original is, so it stays behind. */
     private static List<Disk> copied(Vm vm) {
         return vm.guestDisks().stream()

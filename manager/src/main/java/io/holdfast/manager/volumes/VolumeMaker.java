@@ -8,6 +8,7 @@ import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Space;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -23,6 +24,7 @@ import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.StandingAlarms;
 import io.holdfast.manager.work.Workers;
@@ -423,16 +425,25 @@ public final class VolumeMaker {
         asked.setDatastore(AgentCommands.datastore(target))
                 .setFile(volume.file())
                 .setShared(volume.format().shared())
+                .setRaw(isDisc(volume))
                 .setSourceDatastore(AgentCommands.datastore(source))
                 .setSizeBytes(volume.sizeBytes());
         Command.Builder command = Command.newBuilder().setCopyVolume(asked);
         try {
-            return Reception.finished(
+            Request.FinishVolume made = Reception.finished(
                     volume, follow(sessions, state, host, command, percent -> work.percent = percent));
+            if (asked.getRaw() && made.format() != DiskFormat.RAW) {
+                throw ProblemException.of(TemplateProblem.ISO_COPY_OLD_AGENT, volume.name(), host.name());
+            }
+            return made;
         } catch (HostSessions.Refusal refused) {
             throw ProblemException.of(
                     ProblemText.VOLUME_FAILED, volume.name(), host.name(), String.valueOf(refused.getMessage()));
         }
+    }
+
+    private static boolean isDisc(Volume volume) {
+        return volume.image() && volume.format() == DiskFormat.RAW && !volume.encrypted();
     }
 
     /** Has a host do work that tells its percent, and waits for the result. The host gives up when this returns. */

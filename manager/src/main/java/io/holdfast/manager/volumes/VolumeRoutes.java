@@ -143,6 +143,11 @@ public final class VolumeRoutes {
             createTemplate(context, loop, fields);
             return;
         }
+        if (ImageCopy.read(Writes.id(context), fields, state) instanceof ImageCopy copy) {
+            fields.end();
+            copyImage(context, loop, copy);
+            return;
+        }
         DatastoreId datastore = Directory.datastoreIn(state, "datastore", fields.text("datastore"))
                 .id();
         boolean image = fields.flag("image", false);
@@ -190,16 +195,36 @@ public final class VolumeRoutes {
         return kept.isEmpty() ? works.newKey(state, volume.id().value(), List.of(volume)) : kept;
     }
 
+    /** One transaction adds all parts, so that no half template is ever stored. */
+    private void copyImage(Context context, ClusterLoop loop, ImageCopy copy) {
+        Volume image = copy.volumes().getFirst();
+        works.requireRoom(loop.state(), copy.volumes());
+        String key = copy.encrypted() ? works.newKey(loop.state(), image.id().value(), copy.volumes()) : "";
+        List<Volume> volumes =
+                copy.volumes().stream().map(volume -> volume.encryptedWith(key)).toList();
+        writes.submit(
+                context,
+                loop,
+                WriteRequest.of(
+                                "AddVolume",
+                                _ -> volumes.stream()
+                                        .<Request>map(Request.AddVolume::new)
+                                        .toList(),
+                                now -> answer(now, image.id(), 201))
+                        .begins(_ -> VolumeTask.of(TaskKind.COPY, Task.Subject.of(image), "", volumes)));
+    }
+
     private void createTemplate(Context context, ClusterLoop loop, Fields fields) {
         NewTemplate plain = NewTemplate.of(Writes.id(context), fields, loop.state(), works);
         boolean encrypted = fields.flag("encrypted", plain.vm().encrypted());
+        Template.Description description = NewTemplate.readDescription(fields, Template.Description.NONE);
         fields.end();
         works.requireRoom(loop.state(), plain.volumes());
         NewTemplate asked = encrypted
                 ? plain.encryptedWith(
                         works.newKey(loop.state(), plain.image().id().value(), plain.volumes()))
                 : plain;
-        works.firmware().addTemplate(context, loop, asked.vm(), asked.volumes(), asked.whole());
+        works.firmware().addTemplate(context, loop, asked.vm(), asked.volumes(), asked.whole(), description);
         Volume image = asked.image();
         writes.submit(
                 context,
@@ -322,13 +347,25 @@ public final class VolumeRoutes {
         var found = directory.volume(context.pathParam("volume"));
         Volume volume = found.thing();
         Fields fields = Fields.of(context.body());
-        Request change =
-                new Request.DescribeVolume(volume.id(), DisplayNames.read(fields, volume.displayName(), volume.name()));
+        Request _ = readChange(fields, volume);
         fields.end();
         writes.submit(
                 context,
                 found.loop(),
-                WriteRequest.of("DescribeVolume", _ -> List.of(change), state -> answer(state, volume.id(), 200)));
+                WriteRequest.of(
+                        "DescribeVolume",
+                        state -> List.of(readChange(fields, state.volumes().getOrDefault(volume.id(), volume))),
+                        state -> answer(state, volume.id(), 200)));
+    }
+
+    /** What the body does not name stays as it is when the request's turn comes. */
+    private static Request readChange(Fields fields, Volume present) {
+        return new Request.DescribeVolume(
+                present.id(),
+                DisplayNames.read(fields, present.displayName(), present.name()),
+                present.template() instanceof Template template
+                        ? NewTemplate.readDescription(fields, template.description())
+                        : null);
     }
 
     private void resize(Context context) {

@@ -51,6 +51,11 @@ public final class VolumeView {
                     .memoryBytes(template.memoryBytes())
                     .hardware(VmView.hardware(state, template.hardware()))
                     .networks(template.nics().stream().map(Nic::network).toList())
+                    .version(template.description().version())
+                    .notes(template.description().notes())
+                    .tags(template.description().tags())
+                    .deprecated(template.description().deprecated())
+                    .vmCount(countDeployed(state, volume))
                     .otherDisks(otherDisks(state, template)));
         } else if (!volume.image()) {
             state.volumes().values().stream()
@@ -71,6 +76,13 @@ public final class VolumeView {
                 .map(Snapshot::name)
                 .toList();
         return result.vms(users).leftoverSnapshots(leftovers);
+    }
+
+    private static long countDeployed(State state, Volume template) {
+        Rights rights = Rights.present();
+        return state.vms().values().stream()
+                .filter(vm -> vm.origin().templateId().equals(template.shownId()) && rights.sees(state, vm))
+                .count();
     }
 
     private static List<Api.TemplateDisk> otherDisks(State state, Template template) {

@@ -37,6 +37,8 @@ record DiskStates(Connection manager, Api.Vm vm, List<Api.Volume> volumes) {
             left.forEach(disk -> disks.add(imported(disk)));
             left.clear();
         }
+        List<String> deployed = Values.texts(known.path(VmDisks.DEPLOYED));
+        left.removeIf(disk -> volume(disk) instanceof Api.Volume volume && deployed.contains(volume.id()));
         state.set(VmDisks.OTHERS, Values.list(left.stream().map(this::name).toList()));
     }
 

@@ -51,6 +51,7 @@ final class VmDisks {
             flag("owned", "It is deleted with the VM.").computed(),
             Drift.attribute());
     static final String OTHERS = "other_disks";
+    static final String DEPLOYED = "template_volume_ids";
 
     /** The disk of cloud-init. */
     static final String SEED = "seed";
@@ -147,7 +148,7 @@ final class VmDisks {
             throw new Refusal(
                     "The provider moves no disk",
                     name + " lies on " + Values.text(prior, "datastore")
-                            + ". Write that, or move it first: holdfast volume move.");
+                            + ". Write that, or move it first: holdfast volume migrate.");
         }
         boolean otherVolume = Stream.of("volume_id", "volume_name")
                         .noneMatch(known -> prior.path(known).equals(disk.path("volume")))
@@ -310,9 +311,11 @@ final class VmDisks {
 
     /** The volumes that go with the VM: those that the state owns, and that of cloud-init. */
     static List<Api.Volume> own(Api.Vm vm, List<Api.Volume> volumes, JsonNode prior) {
-        List<String> ids = Values.blocks(prior, "disk").stream()
-                .filter(VmDisks::owned)
-                .map(disk -> Values.text(disk, "volume_id"))
+        List<String> ids = Stream.concat(
+                        Values.blocks(prior, "disk").stream()
+                                .filter(VmDisks::owned)
+                                .map(disk -> Values.text(disk, "volume_id")),
+                        Values.texts(prior.path(DEPLOYED)).stream())
                 .toList();
         return volumes.stream()
                 .filter(volume -> ids.contains(volume.id())

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
+import io.holdfast.provider.schema.Attribute;
 import io.holdfast.provider.schema.Block;
 import io.holdfast.provider.schema.Change;
 import io.holdfast.provider.schema.Drift;
@@ -34,6 +35,12 @@ record VmResource(Connection manager) implements Resource {
         if (written.path("tags").size() > MOST_TAGS) {
             throw new Refusal("Wrong value", "A VM has at most " + MOST_TAGS + " tags. Take some out.");
         }
+        if (Values.absent(written.path("template"))
+                && Stream.of("template_datastore", "template_disk_gib")
+                        .anyMatch(name -> Values.given(written.path(name)))) {
+            throw new Refusal(
+                    "Wrong value", "template_datastore and template_disk_gib need template. Add it, or take them out.");
+        }
         VmDisks.check(written);
     }
 
@@ -45,13 +52,23 @@ record VmResource(Connection manager) implements Resource {
             change.keepDrift("tpm");
         }
         change.guard("cluster", "firmware", "machine");
-        for (String origin : List.of("cloud_init", "firmware_volume")) {
+        for (String origin : List.of(
+                "cloud_init",
+                "customization",
+                "firmware_volume",
+                "template",
+                "template_datastore",
+                "template_disk_gib")) {
             change.guardOrigin(
                     origin, change.prior().path(origin), change.planned().path(origin));
         }
         if (change.prior().path("tpm").asBoolean()
                 && change.planned().path("tpm").equals(BooleanNode.FALSE)) {
             change.requireConsent("Without its TPM, " + change.name() + " can't open the disks that it has encrypted.");
+        }
+        JsonNode cards = change.planned().path("nic");
+        if (change.isNew() && !Values.absent(change.planned().path("template")) && cards.isArray() && cards.isEmpty()) {
+            change.warn("No network", change.name() + " gets no card of its template. Add a block nic for each one.");
         }
         VmDisks.plan(change);
         VmNics.plan(change);
@@ -70,6 +87,8 @@ record VmResource(Connection manager) implements Resource {
                 .cluster(planned.path("cluster").textValue())
                 .encrypted(Encryption.asked(planned))
                 .firmwareVolume(planned.path("firmware_volume").textValue())
+                .template(planned.path("template").textValue())
+                .datastore(planned.path("template_datastore").textValue())
                 .disks(disks.stream()
                         .map(disk -> VmDisks.request(manager, disk))
                         .toList())
@@ -77,15 +96,34 @@ record VmResource(Connection manager) implements Resource {
         if (Values.given(planned.path("cloud_init"))) {
             fields.set("cloudInit", VmSchema.CLOUD_INIT.request(planned.path("cloud_init")));
         }
+        if (Values.given(planned.path("customization"))) {
+            fields.set("customization", VmSchema.CUSTOMIZATION.request(planned.path("customization")));
+        }
+        if (Values.given(planned.path("template_disk_gib"))) {
+            request.firstDiskBytes(planned.path("template_disk_gib").asLong() * Attribute.GIB);
+        }
         if (disc(planned) instanceof Api.NewDisc disc) {
             fields.withObjectProperty("hardware").set("disc", disc.json());
         }
         JsonNode answer = manager.send("POST", "/vms", request.json());
         Api.Vm vm = new Api.Vm(answer);
         change.made(vm.id());
+        warn(change, vm);
+        // The template's disks come first.
+        List<Api.Disk> all = vm.disks().stream()
+                .filter(disk -> !disk.id().equals(VmDisks.SEED))
+                .toList();
+        int deployed = all.size() - disks.size();
         for (int at = 0; at < disks.size(); at++) {
-            disks.get(at).put("id", vm.disks().get(at).id());
+            disks.get(at).put("id", all.get(deployed + at).id());
         }
+        List<Api.Volume> volumes = deployed == 0 ? List.of() : volumes(vm);
+        planned.set(
+                VmDisks.DEPLOYED,
+                Values.list(all.subList(0, deployed).stream()
+                        .flatMap(disk -> Stream.ofNullable(VmDisks.volume(volumes, disk.datastore(), disk.volume())))
+                        .map(Api.Volume::id)
+                        .toList()));
         for (int at = 0; at < nics.size(); at++) {
             if (Values.unknown(nics.get(at).path("mac"))) {
                 nics.get(at).put("mac", vm.nics().get(at).mac());

@@ -27,6 +27,27 @@ final class VmSchema {
             text("gateway", "With address.").at("/network/gateway"),
             list("name_servers", "With address.").at("/network/nameServers"));
 
+    static final Block CUSTOMIZATION = Block.of(
+            "customization",
+            "Gives the installed guest of a new VM its own identity, without cloud-init. The state keeps its passwords.",
+            text("host_name", "Default: the VM's name.").at("/hostName"),
+            text("domain", "Linux: its DNS domain. Windows: the domain to join.")
+                    .at("/domain"),
+            text("address", "Of the first card, such as 192.0.2.10/24. Default: DHCP.")
+                    .at("/network/address"),
+            text("gateway", "With address.").at("/network/gateway"),
+            list("name_servers", "With address.").at("/network/nameServers"),
+            text("admin_password", "Windows: of Administrator.").secret().at("/adminPassword"),
+            text("workgroup", "Windows: instead of a domain.").at("/workgroup"),
+            text("domain_user", "Windows: who may join it to the domain.").at("/domainUser"),
+            text("domain_password", "Windows: of that user.").secret().at("/domainPassword"),
+            text("organizational_unit", "Windows: where in the domain.").at("/organizationalUnit"),
+            text("locale", "Windows: such as en-US.").at("/locale"),
+            text("product_key", "Windows.").secret().at("/productKey"),
+            text("time_zone", "Windows: as tzutil /l lists it.").at("/timeZone"),
+            text("local_user", "Windows: a further local administrator.").at("/localUser"),
+            text("local_password", "Windows: of that user.").secret().at("/localPassword"));
+
     static final Block VM = Block.of(
                     "holdfast_vm",
                     "A virtual machine. A setting without a default stays as the manager has it, where it is left out.",
@@ -78,6 +99,11 @@ final class VmSchema {
                     flag("encrypted", "Its disks and its TPM state are encrypted. Set when it is made.")
                             .kept(),
                     flag("tpm", "It has a TPM 2.0.").kept().at("/hardware/tpm"),
+                    text("template", "A new VM gets copies of all its disks, and its settings. Blocks add more disks."),
+                    text("template_datastore", "For those copies. Default: that of the template."),
+                    number("template_disk_gib", "A larger size for the template's first disk."),
+                    set(VmDisks.DEPLOYED, "The ids of the volumes that came with the template. They go with the VM.")
+                            .computed(),
                     text("firmware_volume", "A new VM begins with the TPM that a destroyed one has left there."),
                     flag("windows", "Its hardware suits Windows.").kept().at("/hardware/windows"),
                     list("boot_order", "What the firmware tries.")
@@ -153,7 +179,7 @@ final class VmSchema {
                     Drift.attribute(),
                     flag(Change.ALLOW_DATA_LOSS, "A change may remove a disk, or delete the VM and make it anew.")
                             .orElse(false))
-            .with(VmDisks.DISK, VmNics.NIC, CLOUD_INIT);
+            .with(VmDisks.DISK, VmNics.NIC, CLOUD_INIT, CUSTOMIZATION);
 
     private VmSchema() {}
 }

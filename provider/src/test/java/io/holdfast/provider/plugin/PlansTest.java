@@ -126,7 +126,7 @@ class PlansTest {
     @Test
     void noChangeOfADiskLosesData() {
         refused(DISKS.replace("20", "19"), "has 20 GiB");
-        refused(DISKS.replace("'store'", "'fast'"), "holdfast volume move");
+        refused(DISKS.replace("'store'", "'fast'"), "holdfast volume migrate");
         refused(DISKS.replace("20}", "20, 'volume': 'another'}"), "another label");
         refused(DISKS + ", 'tpm': false", "can't open the disks");
         assertThatThrownBy(() -> plan("vm", PRIOR.replace("'id': 'disk1'", "'id': 'disk1', 'volume': 'b'"), DISKS))

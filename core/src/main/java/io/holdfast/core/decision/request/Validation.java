@@ -339,13 +339,17 @@ public final class Validation {
                 sameDisks ? null : UnknownRuns.guardNewDisks(turn, vm, before));
     }
 
-    private static @Nullable Rejected words(Vm vm) {
-        for (String tag : vm.tags()) {
+    static @Nullable Rejected tags(List<String> tags) {
+        for (String tag : tags) {
             if (!tag.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._:=-]{0,62}")) {
                 return Rejected.reject(Rejected.Code.INVALID, "tags", Refusal.REJECT_TAG, tag);
             }
         }
-        Rejected first = range("tags", vm.tags().size(), 0, 50);
+        return range("tags", tags.size(), 0, 50);
+    }
+
+    private static @Nullable Rejected words(Vm vm) {
+        Rejected first = tags(vm.tags());
         for (Vm.FreeText free : vm.freeTexts()) {
             first = Rejected.first(first, range(free.field(), free.text().length(), 0, free.longest()));
         }

@@ -43,7 +43,7 @@ final class VmRequests {
     private VmRequests() {}
 
     static @Nullable Rejected add(StepDraft turn, Vm asked) {
-        Vm vm = DiskValidation.canonical(turn, asked);
+        Vm vm = DiskValidation.canonical(turn, withCreationTime(asked, turn.wall()));
         if (turn.vms().containsKey(vm.id())) {
             return reject(
                     Rejected.Code.CONFLICT,
@@ -76,6 +76,12 @@ final class VmRequests {
         return rejected;
     }
 
+    private static Vm withCreationTime(Vm vm, long wallMillis) {
+        return vm.origin().createdWallMillis() == Vm.Origin.NOW
+                ? vm.but().origin(vm.origin().withCreated(wallMillis)).build()
+                : vm;
+    }
+
     /** A VM from a backup may have a machine version that this cluster lacks. That must not keep it down. */
     private static Vm startable(StepDraft turn, Vm vm) {
         if (!MachineVersions.nowhere(turn.health.values(), vm.hardware())) {
@@ -95,7 +101,10 @@ final class VmRequests {
             return Rejected.unknown(asked.id());
         }
         Vm before = DiskValidation.canonical(turn, present);
-        Vm vm = DiskValidation.canonical(turn, asked.atNextStart())
+        Vm vm = DiskValidation.canonical(
+                        turn,
+                        withCreationTime(asked, present.origin().createdWallMillis())
+                                .atNextStart())
                 .but()
                 .replica(present.replica())
                 .generation(present.generation())

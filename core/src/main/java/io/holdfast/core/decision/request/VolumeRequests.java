@@ -20,6 +20,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Succession;
+import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.core.volumes.VolumeIdentity;
@@ -52,6 +53,7 @@ final class VolumeRequests {
         }
         Rejected wrong = Rejected.first(
                 format(datastore, volume),
+                checkDescription(volume),
                 Validation.name(volume.name()),
                 Validation.range("sizeBytes", volume.sizeBytes(), 1, LARGEST_BYTES),
                 VolumeIdentity.of(datastore.location(), volume.file()) == null
@@ -176,8 +178,26 @@ final class VolumeRequests {
         if (volume == null) {
             return unknown(words.volume());
         }
-        turn.change(new Change.PutVolume(volume.withDisplayName(words.displayName())));
-        return null;
+        if (volume.template() instanceof Template template
+                && words.description() instanceof Template.Description description) {
+            volume = volume.withTemplate(template.withDescription(description));
+        }
+        Rejected wrong = checkDescription(volume);
+        if (wrong == null) {
+            turn.change(new Change.PutVolume(volume.withDisplayName(words.displayName())));
+        }
+        return wrong;
+    }
+
+    private static @Nullable Rejected checkDescription(Volume volume) {
+        if (!(volume.template() instanceof Template template)) {
+            return null;
+        }
+        Template.Description description = template.description();
+        return Rejected.first(
+                Validation.tags(description.tags()),
+                Validation.range("version", description.version().length(), 0, Template.Description.MAX_VERSION_LENGTH),
+                Validation.range("notes", description.notes().length(), 0, Template.Description.MAX_NOTES_LENGTH));
     }
 
     static @Nullable Rejected resize(StepDraft turn, Request.ResizeVolume resize) {
