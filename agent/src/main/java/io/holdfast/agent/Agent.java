@@ -257,7 +257,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                 Workers.bounded("guest", 4),
                 this::changed);
         clocks = new GuestClocks(parts, heartbeats, Workers.bounded("clock", 4));
-        saved = new GuestMemory(parts, vms, snapshots, clocks, configuration.runDirectory());
+        saved = new GuestMemory(parts, vms, snapshots, clocks);
         drills = new DrillRuns(parts, vms);
         tracking = new ChangeTracking(
                 parts, vms, saved.unpausing(), configuration.runDirectory(), configuration.stateDirectory());

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
@@ -18,6 +19,7 @@ import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.FirmwareSource;
+import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.LeaseGeneration;
@@ -58,6 +60,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Suspends and snapshots with memory on two real hosts with a shared directory. The guest counts in its memory, from 0
@@ -254,6 +258,36 @@ class MemoryTest {
         assertThat(marked()).contains("0x53");
         assertThat(monitor("info status")).contains("running");
         assertThat(snapshots("first") + snapshots("fw")).contains(" u ").doesNotContain(" v ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void diskThatGrowsAfterARevertShowsNothingOfTheSavedMemory(boolean live) throws Exception {
+        // The memory lies behind the first disk, from the next multiple of 512 MiB on.
+        one.done(boot(one));
+        countsBeyond(0);
+        String cpu = one.done(save("s", true)).getSavedCpu();
+        one.done(load(one, "s", cpu, true));
+        Disk.Builder larger = disk("first").setSizeBytes((512 << 20) + 65536);
+        for (long size : List.of(larger.getSizeBytes(), 3L << 30)) {
+            larger.setSizeBytes(size);
+            if (live) {
+                one.done(Command.newBuilder()
+                        .setGrowDisk(
+                                GrowDisk.newBuilder().setVmId(VM).setRun(run).setDisk(larger)));
+            } else {
+                powerOff();
+                computer = vm -> vm.setDisks(0, larger);
+                one.done(boot(one));
+            }
+            countsBeyond(count());
+            String read = "read -P 0 512M " + Math.min(size - (512 << 20), 64 << 20);
+            assertThat(one.host().run("qemu-io", "-r", "-U", "-f", "qcow2", "-c", read, file("first")))
+                    .startsWith("read ");
+        }
+        powerOff();
+        assertThat(Qcow2.sizeBytes(Path.of(file("first")))).isEqualTo(3L << 30);
+        assertThat(one.host().run("qemu-img", "check", file("first"))).contains("No errors were found");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.List;
 
 /** QCOW2 in a file or on a device. */
 public final class Qcow2 {
@@ -48,6 +49,20 @@ public final class Qcow2 {
                 read = image.read(header);
             }
             return header.hasRemaining() || header.getInt(0) != MAGIC ? Long.MAX_VALUE : header.getLong(SIZE_AT);
+        }
+    }
+
+    /**
+     * The sizes through which a disk must go to reach this one, while its guest is paused or off.
+     *
+     * <p>QEMU keeps a snapshot's memory behind the disk's end, and a revert maps it there again. A disk that grew over
+     * it would show the guest's former memory. QEMU drops clusters only when it shrinks a disk, so such a disk first
+     * grows over all of them, and goes back to its present size.
+     */
+    public static List<Long> growthSteps(Path file, long sizeBytes) throws IOException {
+        try (Qcow2Tables tables = new Qcow2Tables(file)) {
+            long mapped = tables.mappedBytes();
+            return mapped > tables.sizeBytes() ? List.of(mapped, tables.sizeBytes(), sizeBytes) : List.of(sizeBytes);
         }
     }
 

@@ -10,6 +10,7 @@ import io.holdfast.agent.system.QemuProcesses;
 import io.holdfast.agent.vm.tuning.MetadataCache;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.SnapshotAction;
 import io.holdfast.protocol.agent.SnapshotWork;
@@ -167,14 +168,15 @@ public final class DiskWork {
                 if (!disk.getReadOnly() && !Sharing.shared(disk) && tooSmall(disk, datastores)) {
                     parts.drivers().makeRoom(List.of(disk), datastores, 0);
                     parts.drivers().restoreHeadroom(disk, datastores);
-                    tool(
-                            localRun,
-                            disk,
-                            List.of(
-                                    "resize",
-                                    "-q",
-                                    image(disk, datastores).argument(),
-                                    String.valueOf(disk.getSizeBytes())));
+                    String image = image(disk, datastores).argument();
+                    List<Long> steps = growthSteps(disk, datastores);
+                    for (long size : steps) {
+                        List<String> resize = new ArrayList<>(List.of("resize", "-q", image, String.valueOf(size)));
+                        if (steps.size() > 1) {
+                            resize.add(2, "--shrink");
+                        }
+                        tool(localRun, disk, resize);
+                    }
                 }
             } catch (IOException | IllegalArgumentException e) {
                 LOG.warn("disk {} of VM {} doesn't grow: {}", disk.getVolume(), localRun.vmId(), e.getMessage());
@@ -182,6 +184,13 @@ public final class DiskWork {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** See {@link Qcow2#growthSteps}. The disk must not be larger than it is to be. */
+    public static List<Long> growthSteps(Disk disk, Map<String, Datastore> datastores) throws IOException {
+        return disk.getFormat() == DiskFormat.DISK_QCOW2
+                ? Qcow2.growthSteps(file(disk, datastores), disk.getSizeBytes())
+                : List.of(disk.getSizeBytes());
     }
 
     private static boolean tooSmall(Disk disk, Map<String, Datastore> datastores) throws IOException {

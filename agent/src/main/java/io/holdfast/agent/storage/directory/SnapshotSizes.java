@@ -1,12 +1,11 @@
 package io.holdfast.agent.storage.directory;
 
-import io.holdfast.agent.system.LibC;
+import static io.holdfast.agent.storage.Qcow2Tables.COMPRESSED;
+import static io.holdfast.agent.storage.Qcow2Tables.OFFSET_BITS;
+
+import io.holdfast.agent.storage.Qcow2Tables;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,41 +19,24 @@ import java.util.Map;
  * its last flush, and nothing that is read is trusted.
  */
 final class SnapshotSizes {
-    private static final int MAGIC = 0x514649fb;
-    private static final int ALIGNMENT = 4096;
-    private static final long OFFSET_BITS = 0x00ff_ffff_ffff_fe00L;
-    private static final long COMPRESSED = 1L << 62;
-    private static final long EXTENDED_L2 = 1L << 4;
-    /** Counts of 16 bits, which QEMU makes unless it is told otherwise. */
-    private static final int USUAL_REFCOUNT_ORDER = 4;
-
-    private static final int SNAPSHOT_HEAD_BYTES = 40;
-    private static final int MOST_BYTES = 8 << 20;
-
-    private final int file;
+    private final Qcow2Tables tables;
     private final long endNanos;
     private final int clusterBytes;
-    private final int l2EntryBytes;
-    private final ByteBuffer header;
     private final ByteBuffer refcountTable;
+
     /** For each block of reference counts that was read: which of its clusters have one user. */
     private final Map<Integer, BitSet> alone = new HashMap<>();
 
-    private SnapshotSizes(int file, long endNanos) throws IOException {
-        this.file = file;
+    private SnapshotSizes(Qcow2Tables tables, long endNanos) throws IOException {
+        this.tables = tables;
         this.endNanos = endNanos;
-        header = read(0, 104);
-        boolean isVersion3 = header.getInt(4) >= 3;
-        int clusterBits = header.getInt(20);
-        if (header.getInt(0) != MAGIC
-                || clusterBits < 9
-                || clusterBits > 21
-                || (isVersion3 && header.getInt(96) != USUAL_REFCOUNT_ORDER)) {
+        // QEMU makes counts of 16 bits unless it is told otherwise.
+        if (tables.refcountBits() != Short.SIZE) {
             throw new IOException("it is no QCOW2 of the usual form");
         }
-        clusterBytes = 1 << clusterBits;
-        l2EntryBytes = isVersion3 && (header.getLong(72) & EXTENDED_L2) != 0 ? 16 : 8;
-        refcountTable = read(header.getLong(48), (long) header.getInt(56) * clusterBytes);
+        clusterBytes = tables.clusterBytes();
+        refcountTable =
+                read(tables.refcountTable().offset(), tables.refcountTable().length());
     }
 
     /**
@@ -63,25 +45,17 @@ final class SnapshotSizes {
      * @param endNanos of {@link System#nanoTime}: it fails then
      */
     static Map<String, Long> of(Path path, long endNanos) throws IOException {
-        int file = LibC.openDirect(path.toString(), LibC.O_RDONLY);
-        try {
-            return new SnapshotSizes(file, endNanos).all();
-        } finally {
-            LibC.close(file);
+        try (Qcow2Tables tables = new Qcow2Tables(path)) {
+            return new SnapshotSizes(tables, endNanos).all();
         }
     }
 
     private Map<String, Long> all() throws IOException {
         Map<String, Long> sizes = new HashMap<>();
-        long at = header.getLong(64);
-        for (int left = header.getInt(60); left > 0; left--) {
-            ByteBuffer entry = read(at, SNAPSHOT_HEAD_BYTES);
-            long nameAt = at + SNAPSHOT_HEAD_BYTES + Integer.toUnsignedLong(entry.getInt(36)) + entry.getChar(12);
-            int nameBytes = entry.getChar(14);
+        for (Qcow2Tables.Snapshot snapshot : tables.snapshots()) {
             sizes.put(
-                    new String(read(nameAt, nameBytes).array(), StandardCharsets.UTF_8),
-                    ownClusters(read(entry.getLong(0), (long) entry.getInt(8) * Long.BYTES)) * clusterBytes);
-            at = Math.ceilDiv(nameAt + nameBytes, Long.BYTES) * Long.BYTES;
+                    snapshot.name(),
+                    ownClusters(read(snapshot.l1().offset(), snapshot.l1().length())) * clusterBytes);
         }
         return sizes;
     }
@@ -94,7 +68,7 @@ final class SnapshotSizes {
             if (isAlone(table)) {
                 count++;
                 ByteBuffer l2 = read(table, clusterBytes);
-                for (int at = 0; at < clusterBytes; at += l2EntryBytes) {
+                for (int at = 0; at < clusterBytes; at += tables.l2EntryBytes()) {
                     long entry = l2.getLong(at);
                     count += (entry & COMPRESSED) == 0 && isAlone(entry & OFFSET_BITS) ? 1 : 0;
                 }
@@ -123,20 +97,10 @@ final class SnapshotSizes {
         return single.get((int) (cluster % perBlock));
     }
 
-    /** What lies beyond the file's end reads as zeros. */
     private ByteBuffer read(long offset, long length) throws IOException {
-        if (offset < 0 || offset > OFFSET_BITS || length < 0 || length > MOST_BYTES) {
-            throw new IOException("its tables are being changed, or are damaged");
-        }
         if (System.nanoTime() - endNanos > 0) {
             throw new IOException("it takes too long");
         }
-        int skipped = (int) (offset % ALIGNMENT);
-        int whole = Math.ceilDiv(skipped + (int) length + 1, ALIGNMENT) * ALIGNMENT;
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment buffer = arena.allocate(whole, ALIGNMENT);
-            long _ = LibC.pread(file, buffer, whole, offset - skipped);
-            return ByteBuffer.wrap(buffer.asSlice(skipped, length).toArray(ValueLayout.JAVA_BYTE));
-        }
+        return tables.read(offset, length);
     }
 }

@@ -25,7 +25,6 @@ import io.holdfast.protocol.agent.SaveMemory;
 import io.holdfast.protocol.agent.SnapshotWork;
 import io.holdfast.protocol.agent.StartVm;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -56,16 +55,13 @@ public final class GuestMemory {
     private final MemoryJobs jobs;
     private final OwnPauses pauses;
 
-    /** @param runDirectory holds what the next agent process must know of this boot */
-    public GuestMemory(
-            VmCommands.Parts parts, VmCommands vms, LiveSnapshots snapshots, GuestClocks clocks, Path runDirectory)
-            throws IOException {
+    public GuestMemory(VmCommands.Parts parts, VmCommands vms, LiveSnapshots snapshots, GuestClocks clocks) {
         this.parts = parts;
         this.vms = vms;
         this.snapshots = snapshots;
         this.clocks = clocks;
         jobs = new MemoryJobs(parts, snapshots);
-        pauses = new OwnPauses(parts, runDirectory.resolve("paused"));
+        pauses = snapshots.pauses();
     }
 
     /** Looks after guests that were left paused; for a thread of its own. */
@@ -310,9 +306,8 @@ public final class GuestMemory {
         for (Disk disk : disks) {
             try {
                 Node node = snapshots.nodes(run.uuid(), List.of(disk)).getFirst();
-                String error = node.sizeBytes() < disk.getSizeBytes() ? snapshots.resize(run, disk, node) : "";
-                if (!error.isEmpty()) {
-                    throw new IOException(error);
+                if (node.sizeBytes() < disk.getSizeBytes()) {
+                    snapshots.resize(run, disk, node);
                 }
             } catch (IOException | Hypervisor.Failure | IllegalArgumentException e) {
                 LOG.warn("disk {} of VM {} doesn't grow: {}", disk.getVolume(), run.vmId(), e.getMessage());

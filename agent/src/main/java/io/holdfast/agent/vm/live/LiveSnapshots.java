@@ -9,6 +9,7 @@ import io.holdfast.agent.result.Results;
 import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.vm.DiskWork;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.FirmwareVolume;
 import io.holdfast.agent.vm.Hypervisor;
@@ -26,6 +27,7 @@ import io.holdfast.protocol.agent.SnapshotWork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,6 +56,7 @@ public final class LiveSnapshots {
 
     private final VmCommands.Parts parts;
     private final GuestFreeze freeze;
+    private final OwnPauses pauses;
 
     /** The last tags that were deleted. A save that has waited for a worker meanwhile is wanted no more. */
     private final SequencedSet<String> deleted = new LinkedHashSet<>();
@@ -62,6 +65,7 @@ public final class LiveSnapshots {
     public LiveSnapshots(VmCommands.Parts parts, Path runDirectory) throws IOException {
         this.parts = parts;
         freeze = new GuestFreeze(runDirectory.resolve("frozen"), parts.hypervisor());
+        pauses = new OwnPauses(parts, runDirectory.resolve("paused"));
     }
 
     /** The guest may be frozen. */
@@ -135,13 +139,15 @@ public final class LiveSnapshots {
         return command.hasGrowDisk() ? grow(command) : snapshot(command);
     }
 
-    /** Gives the disk of a running QEMU the size of its record. Returns QEMU's error, or an empty text. */
-    String resize(LocalRun run, Disk disk, Node node) throws IOException, Hypervisor.Failure {
+    /** Gives the disk of a running QEMU the size of its record. */
+    void resize(LocalRun run, Disk disk, Node node) throws IOException, Hypervisor.Failure {
         parts.drivers().makeRoom(List.of(disk), parts.environment().get().datastores(), 0);
-        JsonObject size = new JsonObject();
-        size.addProperty("node-name", node.name());
-        size.addProperty("size", disk.getSizeBytes());
-        return qmp(run.uuid()).send("block_resize", size).error();
+        List<Long> steps = DiskWork.growthSteps(disk, parts.environment().get().datastores());
+        if (steps.size() == 1) {
+            setSize(run, node, steps.getFirst());
+        } else {
+            resizePaused(run, node, steps);
+        }
     }
 
     private CommandResult grow(Command command) {
@@ -151,7 +157,7 @@ public final class LiveSnapshots {
         if (run == null) {
             return notHere(id, asked.getRun());
         }
-        try {
+        try (VmLocks.Held _ = parts.localRuns().locks().hold(VmLocks.Kind.SNAPSHOTS, asked.getVmId())) {
             Node node = nodes(run.uuid(), List.of(asked.getDisk())).getFirst();
             // QEMU would cut the disk off. The manager's record of its size may come from a backup.
             if (asked.getDisk().getSizeBytes() < node.sizeBytes()) {
@@ -161,13 +167,41 @@ public final class LiveSnapshots {
                         "the disk has " + node.sizeBytes()
                                 + " bytes already, and is never made smaller; ask for at least so many");
             }
-            String error = resize(run, asked.getDisk(), node);
-            return error.isEmpty() ? Results.done(id) : Results.failed(id, error);
+            resize(run, asked.getDisk(), node);
+            return Results.done(id);
         } catch (IllegalArgumentException e) {
             return Results.refused(id, "not-begun", String.valueOf(e.getMessage()));
         } catch (Hypervisor.Failure | IOException e) {
             return Results.failed(id, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The guest must neither read nor write a range that is about to be dropped. */
+    private void resizePaused(LocalRun run, Node node, List<Long> sizes) throws Hypervisor.Failure, IOException {
+        if (Collections.min(sizes) < node.sizeBytes()) {
+            throw new IOException(node.file() + " is not the disk that the guest has open; restart the VM");
+        }
+        pauses.begin(run.uuid(), run.run(), false);
+        try {
+            parts.hypervisor().suspend(run.uuid());
+            // A guest that is paused for another reason may be let run at any moment.
+            if (parts.hypervisor().pause(run.uuid()) != Hypervisor.Pause.WISHED) {
+                throw new IOException("the guest is paused for something else; try again when it runs");
+            }
+            for (long size : sizes) {
+                setSize(run, node, size);
+            }
+        } finally {
+            pauses.end(run.uuid(), run.run());
+        }
+    }
+
+    private void setSize(LocalRun run, Node node, long sizeBytes) throws Hypervisor.Failure, IOException {
+        JsonElement _ = qmp(run.uuid()).ask("block_resize", Map.of("node-name", node.name(), "size", sizeBytes));
+    }
+
+    OwnPauses pauses() {
+        return pauses;
     }
 
     @Nullable

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Guests that the agent has paused for their memory or their bitmaps. None stays paused when libvirtd is away or the
- * agent dies in between. {@link #run} belongs to a thread of its own.
+ * Guests that the agent has paused for their memory, their bitmaps or the growth of a disk. None stays paused when
+ * libvirtd is away or the agent dies in between. {@link #run} belongs to a thread of its own.
  */
 public final class OwnPauses implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(OwnPauses.class);
