@@ -65,10 +65,9 @@ async function vms({ person, manager }) {
   await person.open("/vms/payroll");
   await person.action("encrypt");
   await person.press("vmActions POST /vms/{vm}/actions/encrypt", person.agree);
-  await person.sees(person.text("encryption.originals", { names: "payroll-disk0-old" }));
-  await person.picture("encrypted-vm");
   await manager.until("/vms/payroll", (vm) => vm.encryption === "full");
-  await manager.delete("/volumes/payroll-disk0-old");
+  await person.picture("encrypted-vm");
+  await manager.until("/volumes", ({ items }) => items.every((volume) => volume.name !== "payroll-disk0-old"));
 
   await person.open("/vms");
   await person.button("newVm.button").click();

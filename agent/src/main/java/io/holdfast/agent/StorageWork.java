@@ -26,6 +26,7 @@ import java.util.function.BooleanSupplier;
 /** The parts of the agent that carry out commands about datastores and volumes. */
 final class StorageWork {
     private final ExecutorService storageWorkers = Workers.bounded("storage", 4);
+    private final ExecutorService eraseWorkers = Workers.bounded("erase", 1);
     private final ExecutorService mirrorWorkers = Workers.bounded("mirror", 8);
     private final ExecutorService cephWorkers = Workers.bounded("ceph", 8);
     private final DatastoreCommands datastores;
@@ -91,6 +92,7 @@ final class StorageWork {
             case EXAMINE_DISK, MARK_REPLACED -> new Work(storageWorkers, examiner::carryOut);
             case CREATE_VOLUME, MAKE_SEED -> new Work(storageWorkers, volumes::create);
             case DELETE_VOLUME -> new Work(storageWorkers, volumes::delete);
+            case ERASE_VOLUME -> new Work(eraseWorkers, volumes::delete);
             case MIRROR_DISK -> new Work(mirrorWorkers, mirrors::carryOut);
             default -> new Work(Runnable::run, Results::unknownCommand);
         };

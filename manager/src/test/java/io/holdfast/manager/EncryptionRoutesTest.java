@@ -100,9 +100,7 @@ class EncryptionRoutesTest extends InventoryRig {
         done(root, "POST", "/vms/vault/actions/encrypt", "");
         awaitVolumes();
         assertThat(get("/vms/vault").path("encryption").asText()).isEqualTo("full");
-        assertThat(get("/vms/vault").path("plainOriginals").toString())
-                .contains("vault-disk0-old", "vault-firmware-old");
-        await().untilAsserted(() -> assertThat(get("/readiness").toString()).contains("plain-originals"));
+        assertThat(each(root, "/volumes", "encrypted")).containsOnly("true");
         await().until(() -> new DefinitionsJson()
                 .read(definitions().toByteArray()).definitions().machines().stream()
                         .anyMatch(machine -> machine.vm().disks().stream().allMatch(Disk::encrypted)));

@@ -501,6 +501,7 @@ final class TwinHost {
                 }
             }
             case DELETE_VOLUME -> world.files.remove(command.getDeleteVolume().getFile());
+            case ERASE_VOLUME -> world.files.remove(command.getEraseVolume().getFile());
             case READ_VM_COPY ->
                 result.setToken(world.findings.copies.getOrDefault(command.getReadVmCopy(), ByteString.EMPTY));
             case EXAMINE_DISK, MARK_REPLACED -> world.findings.answer(command, result);

@@ -353,8 +353,7 @@ final class VmTrials {
     private static void encryptedVms(Trials trials) {
         trials.type("vm create payroll --memory 64MiB --disk shared:16MiB", "payroll");
         trials.type("vm clone payroll payroll2 --encrypted", "payroll2");
-        trials.type("vm encrypt payroll", "volume delete payroll-disk0-old");
-        trials.type("volume delete payroll-disk0-old", "payroll");
+        trials.type("vm encrypt payroll", "payroll");
         trials.type("vm create vault --memory 64MiB --disk shared:16MiB --encrypted", "vault");
         trials.type("import $here/debian.iso --name sealed --memory 64MiB --datastore shared --encrypted", "sealed");
         trials.type("vm export sealed $here/sealed.ova", "--decrypt").exits(4);

@@ -119,6 +119,16 @@ public interface VolumeStore {
      */
     void delete(String name) throws IOException, InterruptedException;
 
+    /**
+     * Removes a volume, if it is there, and overwrites its data where the storage writes in place. It may be repeated
+     * after any failure.
+     */
+    default void erase(String name) throws IOException, InterruptedException {
+        if (has(name)) {
+            delete(name);
+        }
+    }
+
     /** Opens a volume as it is stored, without a lock. */
     void read(String name, Reading reading) throws IOException, InterruptedException;
 

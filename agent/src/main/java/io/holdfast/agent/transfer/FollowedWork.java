@@ -3,6 +3,7 @@ package io.holdfast.agent.transfer;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.holdfast.agent.qemu.Image;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.vm.StorageLogin;
@@ -73,6 +74,17 @@ abstract class FollowedWork implements ClientResponseObserver<Carried, Carried>,
         // Past the cache: a flood of dirty pages would hold up the leases on the same storage.
         List<String> command = new ArrayList<>(List.of("qemu-img", "convert", "-p", "-t", "none", "-T", "none"));
         command.addAll(arguments);
+        follow(command, done, datastores);
+    }
+
+    /** Throws unless a guest would read the same from both images. */
+    final void compare(Image one, Image other, IntConsumer done, Datastore... datastores)
+            throws IOException, InterruptedException {
+        follow(List.of("qemu-img", "compare", "-p", "-T", "none", one.argument(), other.argument()), done, datastores);
+    }
+
+    private void follow(List<String> command, IntConsumer done, Datastore... datastores)
+            throws IOException, InterruptedException {
         Process process = begun(
                 StorageLogin.tool(Program.of(command), datastores).mergeErrors().untranslated());
         String last = "";

@@ -1,8 +1,10 @@
 package io.holdfast.agent.transfer;
 
 import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.qemu.Image;
 import io.holdfast.agent.state.FirmwareContent;
 import io.holdfast.agent.state.FirmwareImage;
+import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.FirmwareVolume;
@@ -10,6 +12,7 @@ import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CopyVolume;
+import io.holdfast.protocol.agent.Datastore;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,6 +37,8 @@ public final class VolumeCopy extends FollowedWork {
         if (asked.hasFirmware()) {
             return firmware(id);
         }
+        int passes = asked.getCompare() ? 2 : 1;
+        Datastore[] both = {asked.getSourceDatastore(), asked.getDatastore()};
         try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
             checkWanted();
             if (!draft.cloneImage(asked)) {
@@ -44,8 +49,13 @@ public final class VolumeCopy extends FollowedWork {
                         source,
                         asked.getSizeBytes(),
                         asked.getRaw(),
-                        arguments -> convert(arguments, this::tell, asked.getSourceDatastore(), asked.getDatastore()),
+                        arguments -> convert(arguments, percent -> tell(percent / passes), both),
                         this::giveUp);
+                if (asked.getCompare()) {
+                    // Beyond the source's end, an encrypted raw disk reads as noise.
+                    Image copy = draft.image().slice(0, DiskTools.unlockedBytes(source.image(), source.driver()));
+                    compare(source.image(), copy, percent -> tell((100 + percent) / passes), both);
+                }
             }
             if (!asked.getVariablesOf().isEmpty()) {
                 volumes.copyVariables(asked);

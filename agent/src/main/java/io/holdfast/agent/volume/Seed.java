@@ -1,6 +1,7 @@
 package io.holdfast.agent.volume;
 
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.system.MemoryFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class Seed {
     /** @param contents by file name */
     static void write(Path image, Map<String, String> contents) throws IOException, InterruptedException {
         // Only root can look into it: there may be a password's hash in it.
-        Path folder = Files.createTempDirectory("holdfast-seed");
+        Path folder = Files.createTempDirectory(MemoryFolders.TEMPORARY, "holdfast-seed");
         try {
             DiskTools.run(List.of("mformat", "-C", "-i", image.toString(), "-f", SIZE, "-v", LABEL, "::"));
             for (var file : contents.entrySet()) {

@@ -36,6 +36,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -178,7 +179,8 @@ public final class VolumeFiles {
             return shared ? DiskFormat.DISK_SHARED : VolumeFiles.format(datastore);
         }
 
-        private Image image() throws IOException {
+        /** The draft for QEMU's tools. */
+        public Image image() throws IOException {
             return inspection.image(datastore, name, format());
         }
 
@@ -206,6 +208,24 @@ public final class VolumeFiles {
                     && !Encryption.of(file)
                     && !Encryption.of(copy.getSourceVolume())
                     && store.cloneImage(checked(datastore, copy.getSourceVolume()), name, copy.getSizeBytes());
+        }
+
+        /** The plain form of an encrypted seed lies only in memory. In a directory, a seed is raw. */
+        private void writeSeed(Map<String, String> contents) throws IOException, InterruptedException {
+            if (!Encryption.of(file)) {
+                Seed.write(path(), contents);
+                return;
+            }
+            DiskFormat format = directory(datastore).isPresent() ? DiskFormat.DISK_RAW : format();
+            store.create(name, Seed.BYTES, format);
+            String target = inspection.image(datastore, name, format).argument();
+            String driver = format == DiskFormat.DISK_QCOW2 ? "qcow2" : "luks";
+            Path _ = FirmwareVolume.withFile(raw -> {
+                Seed.write(raw, contents);
+                String source = FirmwareVolume.rawImage(raw).argument();
+                Spool.converter(Drivers.of(datastore)).convert(List.of("-n", "-O", driver, source, target));
+                return raw;
+            });
         }
 
         /** Makes it an empty disk. */
@@ -447,7 +467,7 @@ public final class VolumeFiles {
                 Seed.BYTES,
                 asked.containsContents(AnswerIso.FILE)
                         ? draft -> AnswerIso.write(draft.path(), asked.getContentsOrThrow(AnswerIso.FILE))
-                        : draft -> Seed.write(draft.path(), asked.getContentsMap()));
+                        : draft -> draft.writeSeed(asked.getContentsMap()));
     }
 
     /** Gives a draft its content. */
@@ -535,7 +555,7 @@ public final class VolumeFiles {
     }
 
     public CommandResult delete(Command command) {
-        DeleteVolume asked = command.getDeleteVolume();
+        DeleteVolume asked = command.hasEraseVolume() ? command.getEraseVolume() : command.getDeleteVolume();
         String id = command.getOperationId();
         try {
             String name = asked.getFile().startsWith(VARIABLES)
@@ -546,7 +566,9 @@ public final class VolumeFiles {
                 throw new IllegalArgumentException(name + " isn't the name of a volume");
             }
             VolumeStore store = store(asked.getDatastore());
-            if (store.has(name)) {
+            if (command.hasEraseVolume()) {
+                store.erase(name);
+            } else if (store.has(name)) {
                 store.delete(name);
             }
             if (name.startsWith(VARIABLES) && directory.isPresent()) {

@@ -22,7 +22,9 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CopyVolume;
 import io.holdfast.protocol.agent.CreateVolume;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.DeleteVolume;
 import io.holdfast.protocol.agent.DiskFormat;
+import io.holdfast.protocol.agent.MakeSeed;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Packing;
 import io.holdfast.protocol.agent.ReceiveVolume;
@@ -35,6 +37,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -257,6 +261,67 @@ class EncryptedVolumesTest {
             Files.write(draft.path(), qcow2);
             assertThatThrownBy(() -> draft.finish("op")).hasMessageContaining("No encryption in image header");
         }
+        assertThat(files()).isEmpty();
+    }
+
+    @Test
+    void aSeedNeverLiesOnTheDatastoreInPlainText() throws Exception {
+        CommandResult made = volumes.create(Command.newBuilder()
+                .setMakeSeed(MakeSeed.newBuilder()
+                        .setDatastore(datastore)
+                        .setFile(NAME)
+                        .putContents("user-data", MARKER))
+                .build());
+
+        assertThat(made.getOutcome()).as(made.getMessage()).isEqualTo(Outcome.DONE);
+        nothingIsPlain();
+        String seed = Drivers.of(datastore).image(NAME, DiskFormat.DISK_RAW, "").argument();
+        run("qemu-img", "convert", "-O", "raw", seed, folder + "/seed");
+        assertThat(run("mtype", "-i", folder + "/seed", "::user-data")).isEqualTo(MARKER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theComparisonAcceptsALargerCopyAndFindsOneWrongByte(boolean shared) throws Exception {
+        Path plain = Files.write(store.resolve("plain"), disk);
+        CopyVolume.Builder asked = CopyVolume.newBuilder()
+                .setDatastore(datastore)
+                .setSourceDatastore(datastore)
+                .setSourceVolume("plain")
+                .setFile(NAME)
+                .setShared(shared)
+                .setSizeBytes(32 * MIB)
+                .setCompare(true);
+        List<CommandResult> answers = new ArrayList<>();
+        VolumeCopy copy =
+                new VolumeCopy(Command.newBuilder().setCopyVolume(asked).build(), volumes, answers::add);
+        copy.run();
+        assertThat(answers.getFirst().getOutcome()).as(answers.toString()).isEqualTo(Outcome.DONE);
+
+        Files.write(plain, new byte[] {1}, StandardOpenOption.WRITE);
+        Image original = Drivers.of(datastore).image("plain", DiskFormat.DISK_RAW, "");
+        Image made = Image.named(image(NAME, shared)).orElseThrow();
+        assertThatThrownBy(() -> copy.compare(original, made, _ -> {}, datastore))
+                .hasMessageContaining("mismatch");
+    }
+
+    @Test
+    void anErasedVolumeLeavesZerosInItsBlocks() throws Exception {
+        Path plain = Files.write(store.resolve("new-plain"), disk);
+        Command erase = Command.newBuilder()
+                .setEraseVolume(
+                        DeleteVolume.newBuilder().setDatastore(datastore).setFile("new-plain"))
+                .build();
+        try (InputStream blocks = Files.newInputStream(plain)) {
+            assertThat(volumes.delete(erase).getOutcome()).isEqualTo(Outcome.DONE);
+            assertThat(Arrays.equals(blocks.readAllBytes(), new byte[disk.length]))
+                    .isTrue();
+        }
+        assertThat(files()).isEmpty();
+
+        // A host has died in the middle.
+        Files.write(store.resolve(".holdfast-erase-new-plain"), disk);
+        assertThat(volumes.delete(erase).getOutcome()).isEqualTo(Outcome.DONE);
         assertThat(files()).isEmpty();
     }
 }

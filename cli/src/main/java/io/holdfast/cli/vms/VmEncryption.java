@@ -17,7 +17,7 @@ import picocli.CommandLine.ParentCommand;
 @Command(
         name = "encrypt",
         description = "Encrypts the disks and the TPM state of a VM that is off and has no snapshots",
-        footer = {"", "Each disk is copied. Its unencrypted original stays until you delete it."})
+        footer = {"", "Each disk is copied and compared. Then its unencrypted original is erased."})
 final class VmEncryption implements Callable<Integer> {
     @ParentCommand
     @Nullable

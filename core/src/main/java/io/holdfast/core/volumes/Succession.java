@@ -84,6 +84,15 @@ public final class Succession {
                 .withLineage(new Lineage(id, madeAs, List.of(), old.shownId(), null, 0));
     }
 
+    /** Whether this volume holds the plain form of data that have been encrypted since. */
+    public static boolean isPlainOriginal(Collection<Volume> all, Volume old) {
+        return !old.encrypted()
+                && (old.lineage().heirWasEncrypted()
+                        || all.stream()
+                                .anyMatch(heir ->
+                                        heir.shownId().equals(old.lineage().replacedBy()) && heir.encrypted()));
+    }
+
     /** The plain originals of an encrypted volume must stay known as such when its record goes. */
     public static List<Volume> removed(Collection<Volume> all, Volume heir) {
         return !heir.encrypted()

@@ -317,7 +317,7 @@ public record BackupRoutes(
                 warnings.add(BackupText.NEW_MAC.of(name));
             }
             if (!macs(vm).equals(macs(restored.vm()))) {
-                seed = NewSeed.replaceIn(asStored);
+                seed = NewSeed.replaceIn(loop.state(), asStored);
             }
             CopyRoom.require(loop.state(), restored.volumes(), definition.dataBytes());
             answer.vm(References.of(restored.vm().id().value(), name));

@@ -1,6 +1,7 @@
 package io.holdfast.manager.backups;
 
 import io.holdfast.core.Request;
+import io.holdfast.core.State;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
@@ -12,6 +13,7 @@ import io.holdfast.manager.vms.CloudInit;
 import io.holdfast.manager.volumes.SnapshotWorks;
 import io.holdfast.manager.volumes.VolumeWorks;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NewSeed(Volume volume, Vm vm, List<Request> requests) {
     /** Null: the VM that these requests add has no seed. */
-    static @Nullable NewSeed replaceIn(List<Request> requests) {
+    static @Nullable NewSeed replaceIn(State state, List<Request> requests) {
         Vm vm = ((Request.AddVm) requests.getLast()).vm();
         Disk former = vm.disks().stream()
                 .filter(disk -> disk.id().equals(VolumeWorks.SEED))
@@ -40,13 +42,15 @@ record NewSeed(Volume volume, Vm vm, List<Request> requests) {
                 .findFirst()
                 .orElseThrow();
         Volume volume = VolumeWorks.volume(
-                replaced.id().value(),
-                replaced.datastore(),
-                replaced.name(),
-                false,
-                DiskFormat.RAW,
-                CloudInit.SEED_BYTES);
-        Disk seed = new Disk(former.id(), volume.datastore(), volume.file(), volume.sizeBytes(), true);
+                        replaced.id().value(),
+                        replaced.datastore(),
+                        replaced.name(),
+                        false,
+                        Objects.requireNonNull(state.datastores().get(replaced.datastore()))
+                                .formatFor(DiskFormat.RAW),
+                        CloudInit.SEED_BYTES)
+                .encryptedWith(vm.keyId());
+        Disk seed = new Disk(former.id(), volume.datastore(), volume.file(), volume.sizeBytes(), true, volume.format());
         Vm seeded = vm.withDisks(vm.disks().stream()
                 .map(disk -> disk.equals(former) ? seed : disk)
                 .toList());

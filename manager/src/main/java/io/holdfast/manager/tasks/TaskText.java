@@ -25,6 +25,7 @@ public enum TaskText implements Catalogue {
     COPYING_BEHIND,
     DISKS_SERVED,
     REMOVING,
+    ERASING,
     VMS_LEFT,
     VMS_TO_START,
     HOSTS_AWAITED,

@@ -142,13 +142,15 @@ public final class NewVm {
         return keyId.equals(KeyId.PREVIEW);
     }
 
-    /** Puts its new volumes under this key. A seed or an answer file stays plain. */
+    /** Puts its new volumes under this key. An answer file stays plain, because a drive reads no encrypted ISO. */
     public void useKey(String key) {
         keyId = key;
+        List<Disk> disks = vm.disks();
         vm = underKey(vm, key);
         Map<Volume, Map<String, String>> before = new LinkedHashMap<>(made);
         made.clear();
-        before.forEach((volume, seed) -> made.put(seed.isEmpty() ? volume.encryptedWith(key) : volume, seed));
+        before.forEach((volume, seed) -> made.put(
+                seed.isEmpty() || disks.stream().anyMatch(volume::is) ? volume.encryptedWith(key) : volume, seed));
         copies.replaceAll(volume -> volume.encryptedWith(key));
     }
 
@@ -162,7 +164,7 @@ public final class NewVm {
     private Vm underKey(Vm before, String key) {
         List<String> fresh = files();
         return before.withDisks(before.disks().stream()
-                .map(disk -> !disk.readOnly() && fresh.contains(disk.volume())
+                .map(disk -> (!disk.readOnly() || disk.id().equals(SEED)) && fresh.contains(disk.volume())
                         ? disk.withVolume(KeyId.into(disk.volume(), key))
                         : disk)
                 .toList());

@@ -25,6 +25,7 @@ import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Encrypts a VM that is off: each plain disk moves into an encrypted volume on its datastore. */
 record VmEncryption(Frame frame, VolumeWorks works) {
@@ -43,7 +44,7 @@ record VmEncryption(Frame frame, VolumeWorks works) {
         State state = loop.state();
         Vm vm = state.vms().getOrDefault(found.thing().id(), found.thing());
         String seed = Writes.id(context);
-        List<Volume> plain = EncryptedVms.plainDisks(vm).stream()
+        List<Volume> plain = Stream.concat(EncryptedVms.plainDisks(vm).stream(), plainSeed(state, vm))
                 .map(disk -> target(state, seed, vm, disk))
                 .toList();
         works.requireRoom(state, plain);
@@ -64,6 +65,13 @@ record VmEncryption(Frame frame, VolumeWorks works) {
                                 .begins(_ -> targets.isEmpty()
                                         ? null
                                         : VolumeTask.of(TaskKind.ENCRYPTION, Task.Subject.of(vm), "", targets)));
+    }
+
+    /** cloud-init's seed is only read, but may hold passwords. */
+    private static Stream<Disk> plainSeed(State state, Vm vm) {
+        return vm.disks().stream()
+                .filter(disk -> disk.id().equals(VolumeWorks.SEED) && disk.readOnly() && !disk.encrypted())
+                .filter(disk -> state.volumes().values().stream().anyMatch(volume -> volume.is(disk)));
     }
 
     private void refuse(State state, Vm vm) {

@@ -377,6 +377,9 @@ public final class VolumeMaker {
         } else {
             asked.setSourceVolume(copy.volume()).setMayShareBlocks(!volume.image() && isImage(state, copy));
         }
+        asked.setCompare(volume.source() instanceof Volume.Source.Replacement
+                && volume.encrypted()
+                && copy.keyId().isEmpty());
         Volume.Source.Variables variables = copy.variables();
         if (variables != null) {
             asked.setVariablesOf(variables.of().value())

@@ -58,6 +58,9 @@ public record VolumeTask(VolumeMaker maker) implements Follower {
         if (volumes.stream().anyMatch(VolumeTask::beingMade)) {
             return making(task, state, volumes);
         }
+        if (task.kind() == TaskKind.ENCRYPTION && erasesOriginal(state, volumes)) {
+            return Progress.running(TaskText.ERASING.of());
+        }
         if (volumes.stream().anyMatch(volume -> volume.stage() == Volume.Stage.DELETING)) {
             return Progress.running(TaskText.REMOVING.of());
         }
@@ -79,6 +82,13 @@ public record VolumeTask(VolumeMaker maker) implements Follower {
                 && (snapshot.stage() == Snapshot.Stage.DELETING
                         || state.moves().containsKey(snapshot.vm())
                         || RequestPreview.refusal(state, new Request.DeleteSnapshot(snapshot.id())) == null);
+    }
+
+    private static boolean erasesOriginal(State state, List<Volume> heirs) {
+        List<String> ids = heirs.stream().map(Volume::shownId).toList();
+        return state.volumes().values().stream()
+                .anyMatch(old -> old.stage() == Volume.Stage.DELETING
+                        && ids.contains(old.lineage().replacedBy()));
     }
 
     private static List<Volume> volumes(Task task, State state) {

@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.KeyId;
+import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.engine.ClusterLoop;
@@ -213,8 +214,11 @@ public final class VolumeWorks {
                 DeleteVolume.Builder delete = DeleteVolume.newBuilder()
                         .setDatastore(AgentCommands.datastore(VolumeRoutes.datastore(state, volume)))
                         .setFile(volume.file());
-                CommandResult unused =
-                        work(hosts, loop, volume, Command.newBuilder().setDeleteVolume(delete));
+                Command.Builder command =
+                        Succession.isPlainOriginal(state.volumes().values(), now)
+                                ? Command.newBuilder().setEraseVolume(delete)
+                                : Command.newBuilder().setDeleteVolume(delete);
+                CommandResult unused = work(hosts, loop, volume, command);
             }
         } finally {
             removing.remove(volume.id());

@@ -23,10 +23,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +44,10 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryVolumes.class);
     /** For the snapshots of one request: it holds a thread that starts of VMs need too. */
     private static final long MEASURE_NANOS = 3_000_000_000L;
+
+    private static final String ERASING = ".holdfast-erase-";
+    private static final int ERASED_AT_ONCE = 2 << 20;
+    private static final byte[] ZEROS = new byte[64 << 10];
 
     @Override
     public boolean has(String name) {
@@ -146,6 +152,46 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
         driver().content(name, false, "");
         Files.delete(directory.resolve(name));
         sync();
+    }
+
+    /** The file loses its name first, so that nobody takes what is left of it for a disk. */
+    @Override
+    public void erase(String name) throws IOException, InterruptedException {
+        Path doomed = directory.resolve(ERASING + name);
+        discardAll(name);
+        if (has(name)) {
+            driver().content(name, false, "");
+            Files.move(directory.resolve(name), doomed, StandardCopyOption.ATOMIC_MOVE);
+        }
+        // Under another name, the same data belong to somebody else.
+        if (Files.isRegularFile(doomed, LinkOption.NOFOLLOW_LINKS)
+                && (int) Files.getAttribute(doomed, "unix:nlink") == 1) {
+            overwrite(doomed);
+        }
+        Files.deleteIfExists(doomed);
+        sync();
+    }
+
+    /** Holes stay holes, so this takes no room. Each piece is flushed, since dirty pages would hold up the leases. */
+    private static void overwrite(Path path) throws IOException {
+        ByteBuffer piece = ByteBuffer.allocate(ERASED_AT_ONCE);
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            for (long at = 0; file.read(piece.clear(), at) > 0; at += piece.position()) {
+                boolean written = false;
+                for (int from = 0; from < piece.position(); from += ZEROS.length) {
+                    int length = Math.min(ZEROS.length, piece.position() - from);
+                    if (!Arrays.equals(piece.array(), from, from + length, ZEROS, 0, length)) {
+                        for (ByteBuffer zeros = ByteBuffer.wrap(ZEROS, 0, length); zeros.hasRemaining(); ) {
+                            file.write(zeros, at + from + zeros.position());
+                        }
+                        written = true;
+                    }
+                }
+                if (written) {
+                    file.force(false);
+                }
+            }
+        }
     }
 
     @Override

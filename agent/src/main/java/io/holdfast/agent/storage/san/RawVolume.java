@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,9 +29,6 @@ record RawVolume(Path device, long sizeBytes) {
 
     private static final Pattern HEADER = Pattern.compile(MARK + " 1 ([0-9]{1,18})\0+");
     private static final int HEADER_BYTES = 4096;
-
-    /** Small, so that neither the lease nor the guests queue behind a step for long. */
-    private static final long STEP_BYTES = 64L << 20;
 
     /** The least size of its logical volume. */
     static long roomFor(long sizeBytes) {
@@ -57,13 +53,11 @@ record RawVolume(Path device, long sizeBytes) {
     /** Erases what deleted volumes have left in the extents, and writes the header. */
     void layOut() throws IOException, InterruptedException {
         long end = VolumeGroup.deviceBytes(device);
-        for (long at = 0; at < end; at += STEP_BYTES) {
+        for (long at = 0; at < end; ) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            long length = Math.min(STEP_BYTES, end - at);
-            Tools.run(List.of(
-                    "blkdiscard", "--force", "--zeroout", "--offset=" + at, "--length=" + length, device.toString()));
+            at = Discards.zeroStep(device, at);
         }
         try (FileChannel zeroed = FileChannel.open(device, StandardOpenOption.WRITE);
                 FileLeaseArea bytes = new FileLeaseArea(device)) {

@@ -6,6 +6,7 @@ import io.holdfast.agent.encryption.Luks;
 import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
+import io.holdfast.agent.storage.Qcow2Mask;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.directory.Spool;
 import io.holdfast.protocol.agent.DiskFormat;
@@ -127,7 +128,14 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
     /** LVM does not know what other hosts have open. There the manager's rule is the only line. */
     @Override
     public void delete(String name) throws IOException {
-        group.delete(name);
+        group.delete(name, false);
+    }
+
+    @Override
+    public void erase(String name) throws IOException {
+        if (has(name)) {
+            group.delete(name, true);
+        }
     }
 
     @Override
@@ -136,11 +144,12 @@ record SanVolumes(SanDriver driver, VolumeGroup group) implements Spool.Behind {
         Optional<RawVolume> raw = RawVolume.on(device);
         long begin = raw.isPresent() ? RawVolume.MARGIN_BYTES : 0;
         long end = raw.isPresent() ? raw.get().sizeBytes() : VolumeGroup.imageBytes(device, name);
+        Qcow2Mask mask = raw.isPresent() ? null : new Qcow2Mask(device, end);
         try (FileChannel volume = FileChannel.open(device)) {
             ByteBuffer piece = ByteBuffer.allocate(PIECE);
             reading.read(end, offset -> {
                 volume.read(piece.clear().limit((int) Math.min(PIECE, end - offset)), begin + offset);
-                return piece.flip();
+                return mask == null ? piece.flip() : mask.apply(offset, piece.flip());
             });
         }
     }

@@ -37,6 +37,9 @@ public final class VolumeGroup {
     /** Volumes have no such names; drafts do. */
     private static final String OF_DRAFT = ".";
 
+    /** Ends the name of a deleted volume that has yet to be zeroed, so that the next agent process knows it too. */
+    private static final String TO_ERASE = ".erase";
+
     private static final String VOLUME = "v.";
     private static final int READABLE_LETTERS = 40;
     /** For QCOW2's tables, the bitmaps of backups, and clusters that a crash leaks. */
@@ -84,6 +87,9 @@ public final class VolumeGroup {
     private final Map<String, Long> askedNanos = new HashMap<>();
     /** Guarded by {@link #closedNanos}. */
     private final Map<String, Discards> discards = new HashMap<>();
+
+    /** Guarded by {@link #closedNanos}. */
+    private final Map<String, Long> erasedBytes = new HashMap<>();
 
     /** @param machine differs from that of every other machine, and outlasts a boot */
     VolumeGroup(Datastore datastore, String machine, GroupLock.Host host) {
@@ -406,11 +412,15 @@ public final class VolumeGroup {
         }
     }
 
-    /** Takes a volume's name away, and has {@link #tidy} free its room. Fails while this host has it open. */
-    public void delete(String volume) throws IOException {
+    /**
+     * Takes a volume's name away, and has {@link #tidy} free its room. Fails while this host has it open.
+     *
+     * @param erase its extents are zeroed before they are freed
+     */
+    public void delete(String volume, boolean erase) throws IOException {
         close(logical(volume));
         try {
-            lvm.rename(logical(volume), logical(OF_DRAFT + UUID.randomUUID()));
+            lvm.rename(logical(volume), logical(OF_DRAFT + UUID.randomUUID()) + (erase ? TO_ERASE : ""));
         } finally {
             untidy.set(true);
         }
@@ -470,6 +480,7 @@ public final class VolumeGroup {
                     continue;
                 }
                 lvm.remove(name);
+                erasedBytes.remove(name);
                 closedNanos.remove(name);
             }
         }
@@ -480,7 +491,7 @@ public final class VolumeGroup {
     private boolean discarded(String name, long deadlineNanos) throws IOException {
         do {
             synchronized (closedNanos) {
-                if (!isGivenUp(name) || closedNanos.containsKey(name) || discardStep(name)) {
+                if (!isGivenUp(name) || closedNanos.containsKey(name) || (eraseStep(name) && discardStep(name))) {
                     discards.remove(name);
                     return true;
                 }
@@ -488,6 +499,18 @@ public final class VolumeGroup {
             Tools.pause(DISCARD_PAUSE_NANOS);
         } while (System.nanoTime() - deadlineNanos < 0);
         return false;
+    }
+
+    /** True: nothing is left to be zeroed. A failure keeps the extents from other volumes until a later round. */
+    private boolean eraseStep(String name) throws IOException {
+        if (!name.endsWith(TO_ERASE)) {
+            return true;
+        }
+        long done = erasedBytes.getOrDefault(name, 0L);
+        openGivenUp(name);
+        long next = Discards.zeroStep(folder.resolve(name), done);
+        erasedBytes.put(name, next);
+        return next == done;
     }
 
     /** True: no step follows. What is left out only costs room in the array. */

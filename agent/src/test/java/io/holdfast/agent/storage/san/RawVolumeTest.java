@@ -8,6 +8,12 @@ import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.encryption.Luks;
 import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.Qcow2;
+import io.holdfast.agent.storage.Qcow2Mask;
+import io.holdfast.agent.storage.VolumeStore;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,6 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A loop device stands for the logical volume. */
 class RawVolumeTest {
@@ -44,6 +52,45 @@ class RawVolumeTest {
         } finally {
             run("losetup", "--detach", device.toString());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {20L << 30, 2L << 40})
+    void aDownloadHoldsTheWholeQcow2AndNothingOfAFormerVolume(long size, @TempDir Path folder) throws Exception {
+        String marker = "a deleted volume";
+        Path file = Files.writeString(folder.resolve("volume"), marker.repeat(3 << 20));
+        String device = run("losetup", "--find", "--show", file.toString());
+        String download = folder.resolve("download").toString();
+        try {
+            String clusters = "cluster_size=" + Qcow2.clusterBytes(size);
+            run("qemu-img", "create", "-q", "-f", "qcow2", "-o", clusters, device, String.valueOf(size));
+            run("qemu-io", "-f", "qcow2", "-c", "write -P 1 4k 4k", "-c", "write -P 4 1G 2M", device);
+            run("qemu-img", "snapshot", "-c", "kept", device);
+            run("qemu-img", "bitmap", "--add", device, "changes");
+            run("qemu-io", "-f", "qcow2", "-c", "write -P 2 4k 4k", "-c", "write -P 3 9G 4k", device);
+            long end = VolumeGroup.imageBytes(Path.of(device), "plain");
+            byte[] stored = Arrays.copyOf(Files.readAllBytes(file), (int) end);
+            assertThat(new String(stored, StandardCharsets.ISO_8859_1).contains(marker))
+                    .isTrue();
+            Qcow2Mask mask = new Qcow2Mask(Path.of(device), end);
+            try (OutputStream out = Files.newOutputStream(Path.of(download))) {
+                for (int at = 0; at < end; at += VolumeStore.PIECE) {
+                    byte[] piece = Arrays.copyOfRange(stored, at, (int) Math.min(end, at + VolumeStore.PIECE));
+                    out.write(mask.apply(at, ByteBuffer.wrap(piece)).array());
+                }
+            }
+            run("qemu-img", "compare", download, device);
+        } finally {
+            run("losetup", "--detach", device);
+        }
+        assertThat(Files.readString(Path.of(download), StandardCharsets.ISO_8859_1)
+                        .contains(marker))
+                .isFalse();
+        assertThat(run("qemu-img", "check", download)).contains("No errors were found");
+        assertThat(run("qemu-img", "info", download)).contains("changes");
+        run("qemu-img", "bitmap", "--remove", download, "changes");
+        run("qemu-img", "snapshot", "-a", "kept", download);
+        assertThat(run("qemu-io", "-c", "read -P 1 4k 4k", download)).startsWith("read ");
     }
 
     @Test

@@ -68,7 +68,7 @@ public final class EncryptedVms {
     public static Map<String, List<String>> plainOriginals(Collection<Volume> volumes) {
         Map<String, List<String>> byHeir = new TreeMap<>();
         for (Volume old : volumes) {
-            if (old.lineage().replaced() && !old.encrypted()) {
+            if (old.lineage().replaced() && !old.encrypted() && old.stage() != Volume.Stage.DELETING) {
                 byHeir.computeIfAbsent(old.lineage().replacedBy(), _ -> new ArrayList<>())
                         .add(old.name());
             }

@@ -8,6 +8,7 @@ import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Topic;
+import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +20,10 @@ final class EncryptionCheck {
 
     static List<Check> of(StepDraft turn) {
         List<Vm> vms = turn.vms().values().stream().filter(Vm::encrypted).toList();
-        Stream<String> originals = Stream.concat(
-                EncryptedVms.plainOriginals(turn.volumes().values()).values().stream()
-                        .flatMap(List::stream),
-                turn.volumes().values().stream()
-                        .filter(old -> old.lineage().heirWasEncrypted())
-                        .map(Volume::name));
+        Stream<String> originals = turn.volumes().values().stream()
+                .filter(old -> old.lineage().replaced()
+                        && Succession.isPlainOriginal(turn.volumes().values(), old))
+                .map(Volume::name);
         return Stream.of(
                         line(
                                 Mark.PROBLEM,

@@ -15,14 +15,15 @@ import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a disk of a VM that is off to another datastore. The move is a copy, during which the VM does not start. One
  * transaction then calls the copy whole and gives it to the VM. So after a power cut the VM has either its old disk or
- * the whole new one. The old volume stays until a person deletes it. {@link DiskMirrors} moves the disks of VMs that
- * run.
+ * the whole new one. The old volume stays until a person deletes it, unless it is the plain original of an encrypted
+ * one. {@link DiskMirrors} moves the disks of VMs that run.
  */
 final class DiskMoves {
     private DiskMoves() {}
@@ -81,6 +82,18 @@ final class DiskMoves {
             turn.put(moved(turn.vm(move.vm()), volume, move));
             succeed(turn, move.copy(), volume.id());
             SharedVolumes.changed(turn);
+            if (volume.encrypted() && move.copy().keyId().isEmpty()) {
+                deletePlain(turn, move.copy());
+            }
+        }
+    }
+
+    /** An image stays, and so does a volume that something else still needs. The check names the latter. */
+    private static void deletePlain(StepDraft turn, Volume.Source.Copy original) {
+        for (Volume old : List.copyOf(turn.volumes().values())) {
+            if (old.is(original) && old.lineage().replaced()) {
+                Rejected _ = VolumeRequests.delete(turn, old.id());
+            }
         }
     }
 
