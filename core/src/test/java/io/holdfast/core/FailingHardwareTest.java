@@ -2,10 +2,13 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.report.FailingHardware;
 import io.holdfast.core.health.HardwareFault;
 import io.holdfast.core.health.HostHardware;
+import io.holdfast.core.network.Networking;
 import io.holdfast.core.readiness.Finding;
+import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.settings.DegradedAction;
 import io.holdfast.core.text.Message;
 import java.util.List;
@@ -62,6 +65,26 @@ class FailingHardwareTest {
         world.run(70_000);
         world.at(3).powerOff();
         world.until(20_000, () -> world.on(2).size() == 6);
+    }
+
+    @Test
+    void hostWhoseDiskTakesNoWritesIsNoTargetAndProtectsNobodyUntilItHasRoom() {
+        HostHardware full = new HostHardware(List.of(), 0, 0, List.of(), Networking.UNKNOWN, List.of(), true);
+        world.told = (_, report) -> Told.hardware(report, full);
+        world.run(2000);
+        assertThat(ReadinessCheck.of(world.state, world.now(), Told.facts(world))
+                        .vms()
+                        .values())
+                .hasSize(6)
+                .noneMatch(Protection::holds);
+        assertThat(world.firstRunsGoOn()).isTrue();
+        int starts = world.sent(Command.StartVm.class).size();
+        world.at(1).powerOff();
+        world.run(30_000);
+        assertThat(world.sent(Command.StartVm.class)).hasSize(starts);
+
+        world.told = (_, report) -> report;
+        world.until(20_000, () -> world.on(2).size() + world.on(3).size() == 6);
     }
 
     @Test

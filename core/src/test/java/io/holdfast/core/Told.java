@@ -31,7 +31,7 @@ final class Told {
     }
 
     static Report networking(Report of, Networking told) {
-        return hardware(of, new HostHardware(List.of(), 0, 0, List.of(), told, List.of()));
+        return hardware(of, new HostHardware(List.of(), 0, 0, List.of(), told, List.of(), false));
     }
 
     /** From now on the hosts report these, in their order. */

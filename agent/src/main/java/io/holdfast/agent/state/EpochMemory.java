@@ -87,7 +87,7 @@ public final class EpochMemory {
             return false;
         }
         if (epoch > before.epoch()) {
-            DurableFile.replace(epochFile, Long.toString(epoch));
+            SpareRoom.write(epochFile, () -> DurableFile.replace(epochFile, Long.toString(epoch)));
             heard = new Heard(epoch, commit);
         } else if (commit > before.commit()) {
             heard = new Heard(epoch, commit);

@@ -39,7 +39,7 @@ public final class LeaseMemory {
     }
 
     public void generationBegins(long generation) throws IOException {
-        DurableFile.replace(generationFile, Long.toString(generation));
+        SpareRoom.write(generationFile, () -> DurableFile.replace(generationFile, Long.toString(generation)));
     }
 
     public Obeyed obeyed() throws IOException {
@@ -50,7 +50,7 @@ public final class LeaseMemory {
     }
 
     public void obeys(Obeyed obeyed) throws IOException {
-        DurableFile.replace(mailboxFile, obeyed.epoch() + " " + obeyed.commandId());
+        SpareRoom.write(mailboxFile, () -> DurableFile.replace(mailboxFile, obeyed.epoch() + " " + obeyed.commandId()));
     }
 
     /** The last acknowledged renewal of this boot. Anything unreadable counts as none: the agent then fences itself. */

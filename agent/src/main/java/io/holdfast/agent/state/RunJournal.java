@@ -348,7 +348,7 @@ public final class RunJournal {
 
     private void store(List<Entry> next) throws IOException {
         archiveOldEnds(next);
-        file.write(next);
+        SpareRoom.write(file.file(), () -> file.write(next));
         entries = List.copyOf(next);
     }
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param correctedMemoryErrors within the last 24 hours
  * @param hugePagePoolBytes memory that somebody has set aside as huge pages
  * @param guestCpus of the guests that run there; none: an older agent
+ * @param diskRefusesWrites the disk with the agent's state is full or read-only, so a start there would fail
  */
 public record HostHardware(
         List<String> addresses,
@@ -20,7 +21,8 @@ public record HostHardware(
         long hugePagePoolBytes,
         List<GuestCpu.OfGuests> guestCpus,
         Networking networking,
-        List<HostDevice> devices) {
+        List<HostDevice> devices,
+        boolean diskRefusesWrites) {
     /** Of an older agent. */
     public static final HostHardware UNKNOWN = new HostHardware(List.of(), 0, 0);
 
@@ -36,7 +38,7 @@ public record HostHardware(
             long correctedMemoryErrors,
             long hugePagePoolBytes,
             List<GuestCpu.OfGuests> guestCpus) {
-        this(addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, Networking.UNKNOWN, List.of());
+        this(addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, Networking.UNKNOWN, List.of(), false);
     }
 
     /** Of a host that does not tell its guests' CPUs. */
@@ -45,7 +47,8 @@ public record HostHardware(
     }
 
     public HostHardware withDevices(List<HostDevice> other) {
-        return new HostHardware(addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, networking, other);
+        return new HostHardware(
+                addresses, correctedMemoryErrors, hugePagePoolBytes, guestCpus, networking, other, diskRefusesWrites);
     }
 
     /** Null: not told. */

@@ -131,7 +131,8 @@ public final class AgentReports {
                         Math.clamp(report.getHardware().getHugePagePoolBytes(), 0, 1L << 50),
                         guestCpus(report),
                         NetworkReports.of(report),
-                        devices));
+                        devices,
+                        report.getDiskReadOnly()));
     }
 
     /** For these short lists, a stream would cost more than the translation. */

@@ -60,6 +60,9 @@ public final class HostCapacity {
         if (!report.libvirtConnected() || !report.inventoryComplete()) {
             return "INCOMPLETE";
         }
+        if (report.hardware().diskRefusesWrites()) {
+            return "DISK_REFUSES_WRITES";
+        }
         if (Architectures.foreign(turn, host.id())) {
             return "OTHER_ARCHITECTURE";
         }

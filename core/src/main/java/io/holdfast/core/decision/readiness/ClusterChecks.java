@@ -120,7 +120,7 @@ final class ClusterChecks {
         return new Check(
                 Topic.DISK,
                 host,
-                disk.nearlyFull() ? Mark.WARNING : Mark.OK,
+                disk.readOnly() ? Mark.PROBLEM : disk.nearlyFull() ? Mark.WARNING : Mark.OK,
                 disk.nearlyFull() ? Finding.DISK_FULL : Finding.DISK_ROOM,
                 List.of(disk.freeMebibytes()));
     }

@@ -117,7 +117,8 @@ final class PlayedHost {
                         .map(alike -> new GuestCpu.OfGuests(alike.getKey(), alike.getValue()))
                         .toList(),
                 last.hardware().networking(),
-                last.hardware().devices());
+                last.hardware().devices(),
+                last.hardware().diskRefusesWrites());
     }
 
     void end(VmId vm, long run, EndCause cause) {
