@@ -20,6 +20,7 @@ import io.holdfast.agent.link.CommandDesk;
 import io.holdfast.agent.link.CommandDesk.Work;
 import io.holdfast.agent.link.DeviceLook;
 import io.holdfast.agent.link.HardwareLook;
+import io.holdfast.agent.link.ManagerBackups;
 import io.holdfast.agent.link.ManagerChannels;
 import io.holdfast.agent.link.ManagerLink;
 import io.holdfast.agent.link.ManagerLinks;
@@ -171,6 +172,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final Screens screens;
     private final DatastoreSpace space;
     private final StateDisk stateDisk;
+    private final ManagerBackups managerBackups;
     private final HardwareLook hardware;
     private final DeviceLook passthrough =
             new DeviceLook(Device.SYSFS, localRuns, LibC::bootNanos, Workers.bounded("devices", 1));
@@ -309,6 +311,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         slots = new SlotReports(welcomes::last, leases.choice()::suspected);
         space = new DatastoreSpace(() -> welcomes.last().getDatastoresList(), drivers, Workers.bounded("space", 64));
         stateDisk = new StateDisk(configuration.stateDirectory(), Workers.bounded("state-disk", 1));
+        managerBackups = new ManagerBackups(configuration.stateDirectory());
         screens = new Screens(localRuns, hypervisor, epochs, Workers.bounded("screen", 4));
         arbiter = new ArbiterKeeper(
                 configuration.arbiterProgram(),
@@ -480,6 +483,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case WAKE_VM -> new Work(graceWorkers, waking::wake);
             case FENCE_SELF -> new Work(endWorkers, vms::fenceSelf);
             case ACKNOWLEDGE_ENDED -> new Work(endWorkers, vms::acknowledge);
+            case KEEP_MANAGER_BACKUP -> new Work(diskWorkers, managerBackups::keep);
             case READ_VM_COPY -> new Work(probeWorkers, copies::read);
             case SUPPORT_REPORT -> new Work(diskWorkers, SupportReport::collect);
             case MEASURE_USAGE -> new Work(diskWorkers, liveUsage::live);

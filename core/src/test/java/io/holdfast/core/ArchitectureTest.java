@@ -183,6 +183,7 @@ class ArchitectureTest {
                 "ALARM_ROLE_GIVEN_TO_GROUP",
                 "ALARM_TOKEN_LOST_ROLES",
                 "ALARM_BACKUP_LATE",
+                "ALARM_HOST_BACKUP",
                 "ALARM_BACKUP_PIN",
                 "ALARM_BACKUP_PRUNE",
                 "ALARM_RECOVERY_PLAN",

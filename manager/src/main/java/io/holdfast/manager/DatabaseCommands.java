@@ -2,14 +2,17 @@ package io.holdfast.manager;
 
 import io.holdfast.manager.ManagerSettings.DatabaseSettings;
 import io.holdfast.manager.ManagerSettings.InvalidSettingException;
+import io.holdfast.manager.hostbackups.BackupKey;
 import io.holdfast.manager.store.Backup;
 import io.holdfast.manager.store.Database;
 import io.holdfast.manager.store.DatabaseCopy;
 import io.holdfast.manager.store.DatabaseCopy.RefusedException;
+import io.holdfast.manager.store.SecretBox;
 import io.holdfast.manager.store.StorageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -21,11 +24,11 @@ import org.jooq.exception.DataAccessException;
 /**
  * {@code copy --from CONFIG --to CONFIG}: moves the state between the embedded and the replicated database.
  * {@code migrate --config CONFIG}: makes the schema in an empty database. {@code backup FOLDER [--config CONFIG]}:
- * copies what a manager must not lose, while it runs. Exit codes: 0 done, 1 it failed, and a target that was empty is
- * empty again, 2 wrong arguments.
+ * copies what a manager must not lose, while it runs. {@code backup-key}: prints the key of its encrypted backups. Exit
+ * codes: 0 done, 1 it failed, and a target that was empty is empty again, 2 wrong arguments.
  */
 final class DatabaseCommands {
-    static final Set<String> NAMES = Set.of("copy", "migrate", "backup");
+    static final Set<String> NAMES = Set.of("copy", "migrate", "backup", "backup-key");
 
     private static final Path CONFIGURATION = Path.of("/etc/holdfast/manager.properties");
 
@@ -36,6 +39,8 @@ final class DatabaseCommands {
         try {
             if (arguments[0].equals("backup")) {
                 backUp(List.of(arguments), out);
+            } else if (arguments[0].equals("backup-key")) {
+                showBackupKey(List.of(arguments), out);
             } else if (arguments[0].equals("migrate")) {
                 expect(arguments, 3, "--config", "migrate --config FILE");
                 Database database = open(arguments[2], locks);
@@ -79,11 +84,7 @@ final class DatabaseCommands {
                     "usage: backup FOLDER [--config FILE] [--with-audit-key]; the folder is made, the file is "
                             + CONFIGURATION);
         }
-        ManagerSettings settings = named
-                ? ManagerSettings.of("--config", words.get(3))
-                : Files.exists(CONFIGURATION)
-                        ? ManagerSettings.of("--config", CONFIGURATION.toString())
-                        : ManagerSettings.of();
+        ManagerSettings settings = named ? ManagerSettings.of("--config", words.get(3)) : installed();
         Path folder = Path.of(words.get(1));
         Backup.make(ManagerMain.database(settings), settings.state(), folder);
         if (auditKey) {
@@ -91,6 +92,22 @@ final class DatabaseCommands {
         }
         out.println("Backed up into " + folder.toAbsolutePath()
                 + ". It holds all keys of the cluster: keep it on another machine, where only you can read it.");
+    }
+
+    private static void showBackupKey(List<String> words, PrintStream out) throws InvalidSettingException, IOException {
+        String[] given = words.subList(1, words.size()).toArray(String[]::new);
+        Path state = (given.length == 0 ? installed() : ManagerSettings.of(given)).state();
+        Path secret = state.resolve("pki/secrets.key");
+        if (!Files.exists(secret, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException("No manager has run in " + state + ": start it first");
+        }
+        out.println(new BackupKey(SecretBox.openOrCreate(secret), state).show());
+    }
+
+    private static ManagerSettings installed() throws InvalidSettingException {
+        return Files.exists(CONFIGURATION)
+                ? ManagerSettings.of("--config", CONFIGURATION.toString())
+                : ManagerSettings.of();
     }
 
     private static void expect(String[] arguments, int count, String first, String usage)

@@ -28,6 +28,7 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.healing.Healer;
 import io.holdfast.manager.history.HistoryFeature;
 import io.holdfast.manager.history.StoryRoutes;
+import io.holdfast.manager.hostbackups.HostBackups;
 import io.holdfast.manager.hostnetworks.ProfileRoutes;
 import io.holdfast.manager.hostnetworks.Profiles;
 import io.holdfast.manager.hosts.HostsFeature;
@@ -179,6 +180,9 @@ record Features(
         readiness.judgePoolsBy(ceph::facts);
         readiness.judgeBy(ceph::checks);
         ReadinessFeature.add(frame, readiness, performance, beingRead, settings.state());
+        if (settings.hostBackups()) {
+            HostBackups.add(frame, readiness, () -> ManagerMain.database(settings), settings.state());
+        }
         DrillsFeature.add(frame, readiness, ceph, management, leading::handOver);
         QualifyFeature.add(frame, readiness, arbiter, ceph);
         SelftestFeature selftests = SelftestFeature.add(frame, settings.fourEyes());

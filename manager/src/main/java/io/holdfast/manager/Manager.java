@@ -23,6 +23,7 @@ import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.GrantWords;
 import io.holdfast.manager.http.RestServer;
 import io.holdfast.manager.http.Route;
+import io.holdfast.manager.http.WriteRate;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.keys.DataKeys;
 import io.holdfast.manager.leadership.LeadershipView;
@@ -347,7 +348,12 @@ public final class Manager implements AutoCloseable {
                 views,
                 new Directory(clusters),
                 new Writes(ledger, secret, tasks, new AdmissionControl(readiness)),
-                new Doorkeeper(people.signIn(), audit, new GrantWords(clusters, folders), settings.signIn()),
+                new Doorkeeper(
+                        people.signIn(),
+                        audit,
+                        new GrantWords(clusters, folders),
+                        settings.signIn(),
+                        new WriteRate(settings.writesPerMinute(), workers::nanos)),
                 new ArrayList<>());
         Features features = new Features(
                 leading,

@@ -61,7 +61,12 @@ public record ManagerSettings(
         boolean fourEyes,
         boolean separateDuties,
         boolean sealKeys,
-        boolean failoverRecords) {
+        boolean failoverRecords,
+        boolean hostBackups,
+        int writesPerMinute) {
+    /** The limit of each account and of each token, unless it is set. */
+    public static final int WRITES_PER_MINUTE = 12_000;
+
     private static final Set<String> KEYS = new TreeSet<>(Set.of(
             "manager.id",
             "state",
@@ -85,6 +90,8 @@ public record ManagerSettings(
             "https",
             "four-eyes",
             "failover-records",
+            "host-backups",
+            "writes-per-minute",
             "separate-duties",
             "seal-keys"));
 
@@ -202,7 +209,20 @@ public record ManagerSettings(
                 switched(properties, "four-eyes", "on", false),
                 switched(properties, "separate-duties", "on", false),
                 switched(properties, "seal-keys", "on", false),
-                switched(properties, "failover-records", "on", true));
+                switched(properties, "failover-records", "on", true),
+                switched(properties, "host-backups", "on", true),
+                writesPerMinute(properties));
+    }
+
+    private static int writesPerMinute(Properties properties) throws InvalidSettingException {
+        String text = properties
+                .getProperty("writes-per-minute", Integer.toString(WRITES_PER_MINUTE))
+                .strip();
+        if (!text.matches("[1-9][0-9]{0,8}")) {
+            throw new InvalidSettingException(
+                    "The setting writes-per-minute is \"" + text + "\", but must be a number from 1 to 999999999");
+        }
+        return Integer.parseInt(text);
     }
 
     /** Whether it has the word for on; {@code usual} when the setting is missing. */

@@ -75,7 +75,9 @@ final class TrainingRun {
                 false,
                 false,
                 false,
-                true);
+                true,
+                false,
+                ManagerSettings.WRITES_PER_MINUTE);
         SupervisorWatch supervisor = new SupervisorWatch(settings.supervisor(), System::currentTimeMillis);
         supervisor.start();
         Leading.Pair pair = new Leading.Pair(

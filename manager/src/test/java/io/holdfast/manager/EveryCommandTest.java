@@ -60,6 +60,7 @@ class EveryCommandTest {
             Map.entry(
                     "backup schedule",
                     new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup schedule /")),
+            Map.entry("backup key", new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup key")),
             Map.entry(
                     "backup create",
                     new Story(DEBIAN_12, "docs/guides/restore-manager.md", "\nholdfast backup create")),

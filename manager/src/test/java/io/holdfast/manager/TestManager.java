@@ -39,6 +39,9 @@ final class TestManager extends RestClient {
     /** A test may put a program of this name into the manager's folder. */
     static final String SUPERVISOR = "supervisor";
 
+    /** A test may put host-backups and writes-per-minute into this file there. Without it, hosts get no backups. */
+    static final String SETTINGS = "manager.properties";
+
     final Manager manager;
     final Ledger ledger;
     private final TestClock clock;
@@ -163,6 +166,10 @@ final class TestManager extends RestClient {
                     SecretBox.openOrCreate(state.resolve("pki/secrets.key")),
                     () -> clock.get().wallMillis(),
                     clock::earliestWallMillis));
+            Path file = state.resolve(SETTINGS);
+            ManagerSettings configured = Files.exists(file)
+                    ? ManagerSettings.of("--config", file.toString())
+                    : ManagerSettings.of("--host-backups", "off");
             ManagerSettings settings = new ManagerSettings(
                     "manager-1",
                     state,
@@ -181,7 +188,9 @@ final class TestManager extends RestClient {
                     fourEyes,
                     separateDuties,
                     false,
-                    true);
+                    true,
+                    configured.hostBackups(),
+                    configured.writesPerMinute());
             Manager manager = new Manager(
                     settings,
                     new Manager.World(
@@ -194,7 +203,7 @@ final class TestManager extends RestClient {
                             null,
                             () -> {}));
             return new TestManager(manager, ledger, state, agents.clock);
-        } catch (IOException | GeneralSecurityException failure) {
+        } catch (IOException | GeneralSecurityException | ManagerSettings.InvalidSettingException failure) {
             throw new IllegalStateException(failure);
         }
     }

@@ -253,7 +253,9 @@ final class TestPair implements AutoCloseable {
                             false,
                             false,
                             false,
-                            true),
+                            true,
+                            false,
+                            ManagerSettings.WRITES_PER_MINUTE),
                     new Manager.World(
                             new SteadyClock(agents.clock),
                             new SqlLedger(database, new RecordJson(), box, agents.clock::wallMillis),

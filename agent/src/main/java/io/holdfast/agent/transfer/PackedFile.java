@@ -24,6 +24,12 @@ final class PackedFile {
 
     private static final int NOT_FOUND = 127;
 
+    /** Zeros take no room, but time: a few KiB of bzip2 could keep a host busy for days. */
+    private static final long BASE_BYTES = 1L << 40;
+
+    /** More than gzip can reach. */
+    private static final long MAX_RATIO = 1100;
+
     private record Tool(String debianPackage, List<String> command) {}
 
     private PackedFile() {}
@@ -45,6 +51,10 @@ final class PackedFile {
      * @throws IncompleteDisk it is cut off
      */
     static void unpack(Path file, Packing packing) throws IOException {
+        unpack(file, packing, BASE_BYTES + MAX_RATIO * Files.size(file));
+    }
+
+    static void unpack(Path file, Packing packing, long maxBytes) throws IOException {
         Tool tool = tool(packing);
         Path made = file.resolveSibling(file.getFileName() + "-unpacked");
         Process unpacker = Program.endingWithAgent("KILL", tool.command())
@@ -52,7 +62,7 @@ final class PackedFile {
                 .inputFrom(file)
                 .start();
         try {
-            store(unpacker.getInputStream(), made);
+            store(unpacker.getInputStream(), made, maxBytes);
             String said = new String(unpacker.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             int code = unpacker.onExit().join().exitValue();
             if (code == NOT_FOUND) {
@@ -74,11 +84,16 @@ final class PackedFile {
         }
     }
 
-    private static void store(InputStream content, Path file) throws IOException {
+    private static void store(InputStream content, Path file, long maxBytes) throws IOException {
         try (ThinFile thin = new ThinFile(file)) {
             byte[] piece = new byte[PIECE];
             int read;
-            while ((read = content.readNBytes(piece, 0, PIECE)) > 0) {
+            for (long total = 0; (read = content.readNBytes(piece, 0, PIECE)) > 0; total += read) {
+                if (total + read > maxBytes) {
+                    throw new IOException(
+                            "unpacked, the file has more than " + (maxBytes >> 30)
+                                    + " GiB, which is the limit for its packed size; convert the disk to QCOW2, and upload that");
+                }
                 thin.append(ByteBuffer.wrap(piece, 0, read));
             }
             thin.finish();

@@ -44,4 +44,16 @@ class PackedFileTest {
 
         assertThatThrownBy(() -> PackedFile.unpack(file, Packing.PACKING_ZSTD)).hasMessageContaining("without --long");
     }
+
+    @Test
+    void zerosCountAgainstTheLimit(@TempDir Path folder) throws Exception {
+        Process packer = new ProcessBuilder("sh", "-c", "head -c 8M /dev/zero | zstd -c").start();
+        Path file = Files.write(folder.resolve("zeros"), packer.getInputStream().readAllBytes());
+
+        assertThatThrownBy(() -> PackedFile.unpack(file, Packing.PACKING_ZSTD, (8 << 20) - 1))
+                .hasMessageContaining("convert the disk to QCOW2");
+        assertThat(folder.toFile().list()).containsExactly("zeros");
+        PackedFile.unpack(file, Packing.PACKING_ZSTD, 8 << 20);
+        assertThat(file).hasSize(8 << 20);
+    }
 }

@@ -31,7 +31,7 @@ public final class BackupCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with backups: schedule, create, list or restore");
+        throw root.wrong("say what to do with backups: key, schedule, create, list or restore");
     }
 
     private interface Work {
@@ -99,6 +99,14 @@ public final class BackupCommands implements Runnable {
         });
     }
 
+    @Command(name = "key", description = "Shows the key that opens the backups, also those on other hosts")
+    int key() throws IOException {
+        return here((session, backups) -> {
+            String key = backups.managerKey();
+            return session.done(Json.object().put("key", key).toString(), "backup.newKey", key);
+        });
+    }
+
     @Command(name = "create", description = "Makes one now, in the folder of the schedule")
     int create() throws IOException {
         return here((session, backups) -> {
@@ -154,7 +162,7 @@ public final class BackupCommands implements Runnable {
                             interactive = true,
                             arity = "0..1",
                             description =
-                                    "As \"backup schedule\" showed it; asked for when it is left out. Without --key: that of this machine")
+                                    "As \"backup key\" showed it; asked for when it is left out. Without --key: that of this machine")
                     @Nullable
                     String key,
             @Option(

@@ -18,7 +18,6 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -61,9 +60,6 @@ public final class Backups {
     private static final String FORMER = "before-";
 
     private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rw-------");
-    /** Without letters and digits that look alike. */
-    private static final String ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
-
     private final Server server;
     private final Instant now;
     /** @param server this machine */
@@ -86,13 +82,25 @@ public final class Backups {
         return Files.exists(file) ? SavedText.secret(file) : "";
     }
 
+    /** The key of the backups on hosts, which is that of the schedule if there is one. It counts as shown now. */
+    public String managerKey() throws BackupFailure {
+        manager();
+        Server.Said said = server.run(
+                List.of(server.file("/usr/lib/holdfast/bin/holdfast-manager").toString(), "backup-key"));
+        if (!said.well() || said.text().isBlank()) {
+            throw new BackupFailure("backup.noKey", said.text().strip());
+        }
+        // The Java runtime may warn of something first.
+        return said.text().strip().lines().toList().getLast();
+    }
+
     /** The folder is on the disk that holds the manager's data, and would be lost with them. */
     public boolean besideTheData(Path folder) throws IOException {
         FileStore data = Files.getFileStore(server.file(STATE));
         return Files.getFileStore(folder).equals(data);
     }
 
-    /** Backups are made every night from now on. A key is made if there is none. */
+    /** Backups are made every night from now on. They get the key of the backups on hosts. */
     public void schedule(BackupPlan plan) throws BackupFailure, IOException {
         manager();
         if (!Files.isDirectory(plan.folder())) {
@@ -100,7 +108,7 @@ public final class Backups {
         }
         Files.writeString(plan.folder().resolve(FOLDER_MARK), "Backups of Holdfast managers\n");
         if (key().isEmpty()) {
-            secret(server.file(KEY), newKey());
+            secret(server.file(KEY), managerKey());
         }
         plan.write(server.file(PLAN));
         Files.writeString(server.file(EXPECTED), "");
@@ -393,16 +401,6 @@ public final class Backups {
         Files.deleteIfExists(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER));
         Files.writeString(file, text + "\n");
-    }
-
-    /** 125 bits, in groups that a person can write down. */
-    private static String newKey() {
-        SecureRandom random = new SecureRandom();
-        StringBuilder key = new StringBuilder();
-        for (int at = 0; at < 25; at++) {
-            key.append(at > 0 && at % 5 == 0 ? "-" : "").append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
-        }
-        return key.toString();
     }
 
     private static void delete(Path folder) throws IOException {

@@ -125,6 +125,8 @@ public final class SetupCommand implements Callable<Integer> {
         session.terminal().line(session.words().of("setup.installed"));
         session.terminal().line("  holdfast" + join);
         invite(session, own);
+        // Not the key itself: the output of an unattended setup goes into a log.
+        session.terminal().line(session.words().of("backup.onHosts"));
         tellOfConsolePort(session, findings.firewall());
         JsonNode state = manager.state(findings.name());
         offerPair(session, state);

@@ -45,6 +45,7 @@ class BackupsTest {
                 .file("/var/lib/holdfast-manager/pki/audit.key", "the key of the audit")
                 .file("/usr/lib/holdfast/bin/holdfast-manager", """
                         #!/bin/sh
+                        [ "$1" != backup-key ] || exec printf 'a warning\\nKEYOF-THEMA-NAGER-23456-789AB\\n'
                         state=$(dirname "$0")/../../../../var/lib/holdfast-manager
                         mkdir -p "$2/pki" && cp "$state/holdfast.db" "$2/" && cp "$state/pki/ca.pem" "$2/pki/" && touch "$state/last-backup"
                         [ "$3" != --with-audit-key ] || cp "$state/pki/audit.key" "$2/pki/"
@@ -116,6 +117,12 @@ class BackupsTest {
                         "systemctl enable --now holdfast-backup.timer",
                         "systemctl stop holdfast-manager",
                         "systemctl start holdfast-manager");
+    }
+
+    @Test
+    void aScheduleTakesTheKeyOfTheBackupsOnHosts() throws Exception {
+        scheduled();
+        assertThat(at(MONDAY).key()).isEqualTo("KEYOF-THEMA-NAGER-23456-789AB");
     }
 
     @Test

@@ -42,6 +42,7 @@ public enum Finding implements Bundled {
     POOL_NOT_STRETCHED,
     BACKUP_FRESH,
     BACKUP_OLD,
+    BACKUP_KEY_UNSEEN,
     BACKUP_UNKNOWN,
     VM_BACKUPS_FRESH,
     VM_BACKUPS_NONE,

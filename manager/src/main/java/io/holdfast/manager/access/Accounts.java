@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.Alarm;
 import io.holdfast.core.dates.WallDates;
 import io.holdfast.manager.leadership.LeadershipView;
+import io.holdfast.manager.problem.AccessProblem;
+import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.store.AccessRecord;
 import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.DeposedException;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * and its copy is older than two seconds.
  */
 public final class Accounts {
+    /** Of local accounts, and of tokens. All lie in memory. A directory limits its own people. */
+    private static final int MAX_OF_A_KIND = 5000;
+
     private static final String ACCOUNT = "account";
     private static final String TOKEN = "token";
     private static final String LINK = "link";
@@ -134,6 +139,11 @@ public final class Accounts {
             if (has(account.name())) {
                 return false;
             }
+            requireRoom(
+                    all().stream()
+                            .filter(other -> other.source() == Source.LOCAL)
+                            .count(),
+                    AccessProblem.TOO_MANY_ACCOUNTS);
             // A namesake inherits no token.
             List<AccessRecord> changes = withoutTokens(tokensOf(account.name()));
             changes.add(record(ACCOUNT, account.name(), account));
@@ -199,8 +209,15 @@ public final class Accounts {
             if (orphan || parentGone || has(token.name())) {
                 return false;
             }
+            requireRoom(known().tokens().size(), AccessProblem.TOO_MANY_TOKENS);
             store(record(TOKEN, token.name(), token));
             return true;
+        }
+    }
+
+    private static void requireRoom(long count, AccessProblem refusal) {
+        if (count >= MAX_OF_A_KIND) {
+            throw ProblemException.of(refusal, Integer.toString(MAX_OF_A_KIND));
         }
     }
 

@@ -17,6 +17,7 @@ import io.holdfast.manager.store.AuditedRequest;
 import io.holdfast.manager.store.StorageException;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class Doorkeeper {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int FIRST_FAILURE = 500;
+    private static final String TOO_OFTEN = "holdfast.too-often";
     private static final String TYPED_NAME = "holdfast.typed-name";
     private static final String ENDED_TOKENS = "holdfast.ended-tokens";
     private static final String CALLER = "holdfast.caller";
@@ -65,9 +67,11 @@ public final class Doorkeeper {
     private final GrantWords words;
     private final AuditNames auditNames;
     private final boolean demanded;
+    private final WriteRate rate;
 
     /** @param demanded false: who shows no key may do everything but change accounts */
-    public Doorkeeper(SignIn signIn, AuditTrail audit, GrantWords words, boolean demanded) {
+    public Doorkeeper(SignIn signIn, AuditTrail audit, GrantWords words, boolean demanded, WriteRate rate) {
+        this.rate = rate;
         this.words = words;
         auditNames = words.auditNames();
         this.demanded = demanded;
@@ -87,6 +91,7 @@ public final class Doorkeeper {
             try {
                 Optional<Caller> caller = find(context);
                 caller.ifPresent(found -> context.attribute(CALLER, found));
+                caller.filter(_ -> changes).ifPresent(found -> countWrite(context, found));
                 caller.filter(_ -> isUse(context)).ifPresent(signIn::used);
                 Rights rights = needed == null
                         ? rights(context, Role.VIEWER, Scope.GROUP)
@@ -105,7 +110,8 @@ public final class Doorkeeper {
                             : refused.withholding(name -> words.isForeignVm(rights, name) && !names(context, name));
                 }
             } catch (ProblemException refused) {
-                if (changes || refused.status() == FORBIDDEN) {
+                // An entry for each refused write would be the flood that the limit prevents.
+                if ((changes && context.attribute(TOO_OFTEN) == null) || refused.status() == FORBIDDEN) {
                     audit.keep(deed(context, operation, refused.status(), refused.code()), outcome(refused.status()));
                 }
                 throw refused;
@@ -162,6 +168,16 @@ public final class Doorkeeper {
     /** Returns the objects that a request names, with the names that they have now. */
     public List<Api.AuditObject> objects(String operation, Context context) {
         return auditNames.of(operation, context.path(), new byte[0]);
+    }
+
+    private void countWrite(Context context, Caller caller) {
+        Duration wait = rate.take(caller);
+        if (wait.isPositive()) {
+            context.attribute(TOO_OFTEN, true);
+            context.header("Retry-After", Long.toString(wait.toSeconds() + 1));
+            throw ProblemException.of(
+                    AccessProblem.WRITES_TOO_OFTEN, caller.name(), Integer.toString(rate.perMinute()));
+        }
     }
 
     /** An open console asks all the time, also while nobody is at the desk. */

@@ -15,6 +15,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What a manager's own directory tells: until when its certificates are valid, and when it was last backed up. */
@@ -90,6 +91,13 @@ public final class OwnFiles {
         } catch (IOException none) {
             return null;
         }
+    }
+
+    /** The same, with the backups on hosts. */
+    @Nullable
+    Long backedUpAnywhere() {
+        long onHosts = state.resolve(Backup.HOST_MARK).toFile().lastModified();
+        return onHosts == 0 ? backedUp() : (Long) Math.max(onHosts, Objects.requireNonNullElse(backedUp(), 0L));
     }
 
     /** When the certificates of a pair's databases end, in wall milliseconds; null: there are none. */

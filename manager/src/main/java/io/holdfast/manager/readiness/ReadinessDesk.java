@@ -260,7 +260,7 @@ public final class ReadinessDesk {
                 supervisor == null ? null : pair(supervisor.get().document()),
                 supervisor == null ? onThisMachine(state) : Set.of(),
                 days(wall, parts.files().certificateEnds()),
-                parts.files().backedUp(),
+                parts.files().backedUpAnywhere(),
                 parts.files().disk(),
                 hosts,
                 parts.arbiter()
@@ -312,7 +312,7 @@ public final class ReadinessDesk {
     }
 
     /** Hosts with an address of this machine. */
-    private static Set<HostId> onThisMachine(State state) {
+    public static Set<HostId> onThisMachine(State state) {
         Set<HostId> result = new HashSet<>();
         Set<InetAddress> own = ownAddresses();
         for (Host host : state.hosts().values()) {

@@ -24,6 +24,9 @@ public final class Backup {
     /** In the manager's directory; made anew by every backup that is whole. */
     public static final String MARK = "last-backup";
 
+    /** The same for the backups on hosts. */
+    public static final String HOST_MARK = "last-host-backup";
+
     private static final Duration ANSWER_LIMIT = Duration.ofMinutes(2);
 
     private Backup() {}
@@ -39,6 +42,15 @@ public final class Backup {
      * @throws SQLException the same
      */
     public static void make(Database database, Path state, Path folder)
+            throws DatabaseCopy.RefusedException, IOException, SQLException {
+        copy(database, state, folder);
+        Path mark = state.resolve(MARK);
+        Files.deleteIfExists(mark);
+        Files.createFile(mark);
+    }
+
+    /** The same without the {@link #MARK}, which tells whether a person's schedule works. */
+    public static void copy(Database database, Path state, Path folder)
             throws DatabaseCopy.RefusedException, IOException, SQLException {
         Path keys = state.resolve("pki");
         if (!Files.isDirectory(keys)) {
@@ -70,9 +82,6 @@ public final class Backup {
         }
         flush(folder.resolve("pki"));
         flush(folder);
-        Path mark = state.resolve(MARK);
-        Files.deleteIfExists(mark);
-        Files.createFile(mark);
     }
 
     /** Adds the audit's key to a backup that is going to be encrypted. */

@@ -204,7 +204,8 @@ final class ConsoleFilesTest {
                         new AuditTrail(
                                 ledger, leadership, () -> 1, new AuditKey(new byte[] {1}, folder.resolve("none"))),
                         new GrantWords(new Clusters(), new Folders(ledger, () -> 1)),
-                        true));
+                        true,
+                        new WriteRate(1, () -> 1)));
     }
 
     private static HttpResponse<String> get(RestServer server, String path) throws Exception {
