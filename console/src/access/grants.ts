@@ -3,7 +3,7 @@ import { useLive } from "../api/store";
 import { type Folder, useFolders } from "../folders/folders";
 import { readGrant, roles } from "./identity";
 
-const onVms = ["viewer", "operator", "fencer"];
+const onVms = ["viewer", "operator", "fencer", "rescuer"];
 
 export const folderGrant = (role: string, folder: Folder) => `${role}@${folder.cluster.name}:${folder.path}`;
 

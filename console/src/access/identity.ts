@@ -15,7 +15,10 @@ type Known = Identity | null | undefined;
 export const roles: Role[] = ["viewer", "operator", "administrator", "security-officer", "auditor"];
 
 const retryMillis = 1000;
-const covered: Partial<Record<Role, readonly Role[]>> = { administrator: ["operator", "fencer"], operator: ["fencer"] };
+const covered: Partial<Record<Role, readonly Role[]>> = {
+  administrator: ["operator", "fencer", "rescuer"],
+  operator: ["fencer"],
+};
 
 let identity: Known;
 const listeners = new Set<() => void>();

@@ -22,6 +22,7 @@ export const accessTexts = {
       "security-officer": "Security officer",
       auditor: "Auditor",
       fencer: "Fencer",
+      rescuer: "Rescuer",
     },
     state: { enabled: "May sign in", disabled: "Switched off", locked: "Locked", noPassword: "No password yet" },
     unlock: "Unlock",

@@ -22,6 +22,7 @@ export const accessTexts = {
       "security-officer": "安全管理员",
       auditor: "审计管理员",
       fencer: "隔离员",
+      rescuer: "救援员",
     },
     state: { enabled: "可登录", disabled: "已停用", locked: "已锁定", noPassword: "尚未设置密码" },
     unlock: "解锁",

@@ -11,6 +11,7 @@ import { hostNetworksEn, networksEn, policyEn } from "./networkTexts";
 import { passthroughEn } from "./passthroughTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
+import { rescueEn } from "./rescueTexts";
 import { restartEn } from "./restartTexts";
 import { servicesEn } from "./serviceTexts";
 import { shutdownEn } from "./shutdownTexts";
@@ -282,6 +283,7 @@ export const en = {
   ...vmEn,
   ...vmPageEn,
   suspend: suspendEn,
+  rescue: rescueEn,
   encryption: encryptionEn,
   passthrough: passthroughEn,
   ...adminEn,

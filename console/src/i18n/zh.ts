@@ -12,6 +12,7 @@ import { hostNetworksZh, networksZh, policyZh } from "./networkTexts";
 import { passthroughZh } from "./passthroughTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
+import { rescueZh } from "./rescueTexts";
 import { restartZh } from "./restartTexts";
 import { servicesZh } from "./serviceTexts";
 import { shutdownZh } from "./shutdownTexts";
@@ -281,6 +282,7 @@ export const zh: Texts = {
   ...vmZh,
   ...vmPageZh,
   suspend: suspendZh,
+  rescue: rescueZh,
   encryption: encryptionZh,
   passthrough: passthroughZh,
   ...adminZh,

@@ -11,6 +11,7 @@ import { MoveDisk } from "../storage/MoveDisk";
 import { isShared, useUnusedVolumes } from "../storage/volumes";
 import { NewDiskFields, useDiskStores, VolumeField } from "./DiskFields";
 import { IfSeen } from "./IfSeen";
+import { LendDialog } from "./RescueDialogs";
 import { AddSharedDisk, Sharing } from "./SharedDisk";
 import { bytesOf, gib } from "./sizes";
 import { loadVolumes, useWork, type VmDetail } from "./useVmDetail";
@@ -22,6 +23,7 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
   const words = useWords();
   const { does, isBusy } = useWork(vm);
   const [open, setOpen] = useState<"add" | "share" | Disk>();
+  const [lent, setLent] = useState<string>();
   const dialog = { things: [vm], onClose: () => setOpen(undefined) };
   const remove = (disk: string) =>
     does(words.t("vmHardware.removed", { device: disk }), async () =>
@@ -45,6 +47,11 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
         </Button>
       )}
       {isShared(disk) ? null : <MoveDisk vm={vm} device={disk.id} />}
+      {vm.state !== "stopped" || disk.readOnly || disk.borrowed || isShared(disk) ? null : (
+        <Button size="small" onClick={() => setLent(disk.id)}>
+          {words.t("rescue.lend")}
+        </Button>
+      )}
       <Popconfirm
         title={words.t("vmHardware.removeAsk", { device: disk.id })}
         description={words.t("vmHardware.removeDiskMeans")}
@@ -88,6 +95,7 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
                 </IfSeen>
                 <span className="cell-note">{disk.volume}</span>
                 {disk.encrypted ? <Tag>{words.t("encryption.full")}</Tag> : null}
+                {disk.borrowed ? <Tag>{words.t("rescue.borrowed")}</Tag> : null}
                 <Sharing disk={disk} />
               </>
             ),
@@ -111,6 +119,7 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
           {may ? <MoveDisk vm={vm} device="firmware" /> : null}
         </Space>
       ) : null}
+      {lent ? <LendDialog vm={vm} disk={lent} onClose={() => setLent(undefined)} /> : null}
       {open === "add" ? <AddDisk vm={vm} {...dialog} /> : null}
       {open === "share" ? <AddSharedDisk vm={vm} {...dialog} /> : null}
       {typeof open === "object" ? <GrowDisk disk={open} {...dialog} /> : null}

@@ -30,6 +30,19 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
     <div className="stack vm-notices">
       <Unverified vm={detail} />
       <CustomizationNotice vm={detail} />
+      {detail.lentDisks?.map(({ id, borrowerId, borrowedAs }) => (
+        <Alert
+          key={id}
+          type="warning"
+          showIcon
+          title={words.t("rescue.lent", { disk: id, borrowedAs })}
+          action={
+            <Link to="/vms/$vmName" params={{ vmName: borrowerId }}>
+              {words.t("rescue.toBorrower")}
+            </Link>
+          }
+        />
+      ))}
       {fence ? (
         <Alert
           type="warning"

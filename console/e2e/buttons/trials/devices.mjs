@@ -29,3 +29,19 @@ export async function adapterAndCpuShares({ person, manager }) {
   const vm = await manager.get("/vms/cable");
   assert.deepEqual([vm.cpuShares, vm.cpuReservationMillicores, vm.nics[0].mac], [200, 250, nics[0].mac]);
 }
+
+export async function lendDisk({ person, manager }) {
+  await manager.addVm("lender");
+  await manager.addVm("borrower");
+  await person.open("/vms/lender");
+  await person.tab("vmTab.hardware");
+  await person.button("rescue.lend").click();
+  await person.field("rescue.borrower").fill("borrower");
+  await person.page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: /^borrower$/ }).click();
+  await person.submit("RescueDialogs POST /vms/{vm}/disks/{disk}/actions/lend");
+  assert.equal((await manager.get("/vms/borrower")).disks[1].borrowed, true);
+  await person.open("/vms/borrower");
+  await person.tab("vmTab.hardware");
+  await person.confirmed(person.button("vmHardware.remove", person.row("lent0")))();
+  await manager.until("/vms/lender", (vm) => vm.disks.length === 1);
+}

@@ -2502,6 +2502,99 @@ paths:
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/StartStep'}}
         default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/guest/processes:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    post:
+      operationId: startGuestProcess
+      x-role: rescuer
+      x-scope: group
+      summary: Start a program in the guest, as root or SYSTEM
+      description: No shell reads the command. The audit keeps the command, but not its input or output.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [command], properties: {command: {type: array, minItems: 1, items: {type: string}}, standardInput: {type: string}}}
+            examples:
+              usual: {value: {command: [/bin/df, -h]}}
+      responses:
+        '201': {description: It has begun, content: {application/json: {schema: {$ref: '#/components/schemas/GuestProcess'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/guest/processes/{process}:
+    parameters: [{$ref: '#/components/parameters/Vm'}, {name: process, in: path, required: true, schema: {type: string}, description: Its id}]
+    get:
+      operationId: getGuestProcess
+      x-role: rescuer
+      x-scope: group
+      summary: Whether a program in the guest has ended, and what it has written
+      description: The guest agent tells of the end only once.
+      responses:
+        '200': {description: By the guest's own word, content: {application/json: {schema: {$ref: '#/components/schemas/GuestProcess'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/guest/content:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: readGuestFile
+      x-role: rescuer
+      x-scope: group
+      summary: Copy a file of up to 16 MiB out of the guest
+      parameters:
+        - {name: path, in: query, required: true, schema: {type: string}, description: The whole path of the file in the guest}
+      responses:
+        '200': {description: The content, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: writeGuestFile
+      x-role: rescuer
+      x-scope: group
+      summary: Copy a file of up to 16 MiB into the guest
+      description: A file that is there keeps its owner and mode. On Linux, a new one is for root alone.
+      parameters:
+        - {name: path, in: query, required: true, schema: {type: string}, description: The whole path of the file in the guest}
+      requestBody:
+        required: true
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
+      responses:
+        '204': {description: It is written}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/guest/password:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    put:
+      operationId: setGuestPassword
+      x-role: rescuer
+      x-scope: group
+      summary: Set the password of an account in the guest
+      description: The password is neither stored nor kept in the audit.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [user, password], properties: {user: {type: string}, password: {type: string}}}
+            examples:
+              usual: {value: {user: root, password: correct horse}}
+      responses:
+        '204': {description: It is set}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/disks/{disk}/actions/lend:
+    parameters: [{$ref: '#/components/parameters/Vm'}, {name: disk, in: path, required: true, schema: {type: string}, description: Its id}]
+    post:
+      operationId: lendDisk
+      x-role: operator
+      x-scope: cluster
+      summary: Lend a stopped VM's disk to another VM, also one that runs
+      description: The disk keeps its snapshots. It comes back when the borrower unplugs it, or is deleted. Until then its owner can't start.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [to], properties: {to: {type: string, description: Name or id of a VM of the same cluster}}}
+            examples:
+              usual: {value: {to: rescue}}
+      responses:
+        '200': {description: The owner, content: {application/json: {schema: {$ref: '#/components/schemas/Vm'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/operations:
     parameters: [{$ref: '#/components/parameters/Vm'}]
     get:
@@ -5352,8 +5445,8 @@ components:
       description: 'A role, and where it holds: `operator` everywhere, `operator@east` in the cluster east, `operator@east/shop` on its VMs with the tag shop, `operator@east:/Web shop/Test` on that folder and its subfolders'
       oneOf:
         - {$ref: '#/components/schemas/Role'}
-        - {type: string, pattern: '^(viewer|operator|administrator|fencer)@[^/]+(/[^/=]+|:/.+)?$'}
-    Role: {type: string, enum: [viewer, operator, administrator, security-officer, auditor, fencer], description: 'viewer: looks; fencer: ends guests, holds them down and releases them; operator: virtual machines and maintenance; administrator: everything but accounts; security-officer: accounts and tokens; auditor: who did what'}
+        - {type: string, pattern: '^(viewer|operator|administrator|fencer|rescuer)@[^/]+(/[^/=]+|:/.+)?$'}
+    Role: {type: string, enum: [viewer, operator, administrator, security-officer, auditor, fencer, rescuer], description: 'viewer: looks; rescuer: programs, files and passwords inside guests; fencer: ends guests, holds them down and releases them; operator: virtual machines and maintenance; administrator: everything but accounts; security-officer: accounts and tokens; auditor: who did what'}
     Session:
       type: object
       required: [name, kind, ends, hasPassword, secondFactor, source, roles]
@@ -6721,6 +6814,7 @@ components:
         sizeBytes: {type: integer}
         readOnly: {type: boolean}
         encrypted: {type: boolean}
+        borrowed: {type: boolean, description: It belongs to another VM. Absent otherwise}
         format: {type: string, enum: [raw, qcow2], description: Found out when the VM was created}
         sharing: {$ref: '#/components/schemas/Sharing'}
         sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it, as far as the caller sees them'}
@@ -6756,6 +6850,7 @@ components:
         cpuCores: {type: integer}
         memoryBytes: {type: integer}
         disks: {type: array, items: {$ref: '#/components/schemas/Disk'}}
+        lentDisks: {type: array, items: {$ref: '#/components/schemas/LentDisk'}, description: Absent unless other VMs have borrowed disks of it}
         vacatedDisks: {type: array, items: {type: string}, description: Ids of disks that were unplugged and whose places are still free}
         firmwareVolume:
           type: object
@@ -7282,6 +7377,23 @@ components:
         vmsAway: {type: integer, description: VMs that left it and come back}
         vmsFrozen: {type: integer, description: VMs that are stopped until it is back}
         moves: {type: array, items: {$ref: '#/components/schemas/Move'}}
+    LentDisk:
+      type: object
+      required: [id, borrowerId, borrowedAs]
+      properties:
+        id: {type: string}
+        borrowerId: {type: string}
+        borrowedAs: {type: string, description: 'The id that it has there. Unplug that, and it comes back'}
+    GuestProcess:
+      type: object
+      required: [id, exited]
+      properties:
+        id: {type: integer, format: int64}
+        exited: {type: boolean}
+        exitCode: {type: integer, format: int64, description: 'If a signal has ended it, 128 and the number of that signal'}
+        output: {type: string, description: Read as UTF-8}
+        errors: {type: string}
+        truncated: {type: boolean, description: Output or errors had more than 512 KiB}
     NewDisk:
       type: object
       required: [datastore]

@@ -78,6 +78,7 @@ import io.holdfast.agent.vm.live.GuestClocks;
 import io.holdfast.agent.vm.live.GuestFactsWatch;
 import io.holdfast.agent.vm.live.GuestMemory;
 import io.holdfast.agent.vm.live.GuestProbes;
+import io.holdfast.agent.vm.live.GuestRescue;
 import io.holdfast.agent.vm.live.LiveSnapshots;
 import io.holdfast.agent.vm.live.LiveTuning;
 import io.holdfast.agent.vm.live.ThinDisks;
@@ -158,6 +159,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final GuestClocks clocks;
     private final GuestFactsWatch guests;
     private final GuestProbes probes;
+    private final GuestRescue rescue;
     private final UsageMeter liveUsage;
     private final Switches switches;
     private final HostNetworks hostNetworks;
@@ -276,6 +278,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
         tuning = new LiveTuning(parts, new LibVirtTuning(hypervisor), configuration.runDirectory());
         guests = new GuestFactsWatch(localRuns, hypervisor, heartbeats::answers);
         probes = new GuestProbes(localRuns, hypervisor);
+        rescue = new GuestRescue(localRuns, hypervisor);
         liveUsage = new UsageMeter(localRuns, configuration.libvirtUri());
         thinDisks = new ThinDisks(parts, Workers.bounded("thin", ThinDisks.WORKERS));
         Predicate<String> reachable = to -> channels != null && channels.reachesAnew(to);
@@ -501,6 +504,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case WORK_ON_DISKS -> new Work(diskWorkers, replication::workOnDisks);
             case SNAPSHOT_RUN, GROW_DISK -> new Work(diskWorkers, snapshots::carryOut);
             case TUNE_VM -> new Work(diskWorkers, tuning::carryOut);
+            case RESCUE_GUEST -> new Work(guestWorkers, rescue::carryOut);
             case PROBE_GUEST -> new Work(guestWorkers, probes::carryOut);
             case PLUG_DEVICE, UNPLUG_DEVICE, CHANGE_NIC, GUARD_RUN, RELEASE_LEASES, RESET_VM, ASK_GUEST ->
                 new Work(diskWorkers, devices::carryOut);

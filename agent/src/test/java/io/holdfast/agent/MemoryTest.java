@@ -31,6 +31,7 @@ import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.RescueGuest;
 import io.holdfast.protocol.agent.SaveMemory;
 import io.holdfast.protocol.agent.SavedMemory;
 import io.holdfast.protocol.agent.SharedPath;
@@ -164,6 +165,14 @@ class MemoryTest {
         assertThat(monitor("info vm-generation-id")).contains(before);
         assertThat(clockAheadMinutes()).isBetween(328L, 331L);
         countsBeyond(0);
+        assertThat(one.ask(Command.newBuilder()
+                                .setRescueGuest(RescueGuest.newBuilder()
+                                        .setVmId(VM)
+                                        .setRun(run)
+                                        .setProcess(1)))
+                        .getMessage())
+                .as("libvirt's own reason")
+                .contains("not connected");
         String cpu = one.done(save("new", false)).getSavedCpu();
         powerOff();
 

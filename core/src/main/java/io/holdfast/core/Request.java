@@ -287,9 +287,14 @@ public sealed interface Request {
      *
      * @param replaces it gets the slot and the position of the disk that had its id
      * @param guard needed where the live run has no lease on the disk's datastore
+     * @param lender the stopped VM that has the volume, and gets it back when it is unplugged; null: no VM has it
      */
     record PlugDisk(
-            VmId vm, Disk disk, boolean replaces, @Nullable Guard guard) implements Request {
+            VmId vm,
+            Disk disk,
+            boolean replaces,
+            @Nullable Guard guard,
+            @Nullable VmId lender) implements Request {
         /**
          * A host's word that it guards a run by one more lease.
          *
@@ -297,6 +302,10 @@ public sealed interface Request {
          * @param heldUntilNanos it gives the lease back for no report that it has sent before this instant of its clock
          */
         public record Guard(long run, long generation, long agentStart, long heldUntilNanos) {}
+
+        public PlugDisk(VmId vm, Disk disk, boolean replaces, @Nullable Guard guard) {
+            this(vm, disk, replaces, guard, null);
+        }
 
         public PlugDisk(VmId vm, Disk disk, boolean replaces) {
             this(vm, disk, replaces, null);

@@ -57,6 +57,7 @@ import io.holdfast.manager.renewal.CertificateRenewal;
 import io.holdfast.manager.renewal.RenewalFeature;
 import io.holdfast.manager.replay.FailoverRecords;
 import io.holdfast.manager.replay.RecordRoutes;
+import io.holdfast.manager.rescue.RescueFeature;
 import io.holdfast.manager.rules.RulesFeature;
 import io.holdfast.manager.search.SearchFeature;
 import io.holdfast.manager.selftest.SelftestFeature;
@@ -151,6 +152,7 @@ record Features(
                 replicas,
                 settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);
+        RescueFeature.add(frame);
         SnapshotsFeature.add(frame, volumes, admission);
         ScreenRoutes screens = VmsFeature.add(
                 frame,

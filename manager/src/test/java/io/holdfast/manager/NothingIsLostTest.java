@@ -57,6 +57,7 @@ class NothingIsLostTest extends BackupRoutesRig {
             "slots",
             "generation",
             "origin",
+            "loans",
             "nics.mac",
             "disks.datastore.value",
             "disks.volume",

@@ -63,6 +63,103 @@ class RunningVmTest {
     }
 
     @Test
+    void workInsideAGuestNeedsItsOwnRoleAndLeavesNoSecretInTheAudit() {
+        String program = "{\"command\": [\"df\", \"-h\"], \"standardInput\": \"hidden input\"}";
+        String password = "{\"user\": \"root\", \"password\": \"hidden word\"}";
+        try (RestClient operator = clientWith("operator");
+                RestClient rescuer = clientWith("rescuer")) {
+            assertThat(rescuer.send("POST", "/vms/web/guest/processes", program).code())
+                    .isEqualTo("rescue-no-guest-agent");
+            cluster.guestsAnswer();
+            until(() -> rescuer.send("PUT", "/vms/web/guest/password", password).status() == 204);
+            assertThat(operator.send("POST", "/vms/web/guest/processes", program)
+                            .status())
+                    .isEqualTo(403);
+            assertThat(rescuer.send("POST", "/vms/web/actions/stop", "{}").status())
+                    .isEqualTo(403);
+            assertThat(rescuer.send("PUT", "/vms/web/guest/password", password.replace(" word", "\\nadmin:x"))
+                            .code())
+                    .isEqualTo("rescue-account");
+            String process = rescuer.send("POST", "/vms/web/guest/processes", program)
+                    .body()
+                    .path("id")
+                    .asText();
+            assertThat(rescuer.get("/vms/web/guest/processes/" + process)
+                            .body()
+                            .path("output")
+                            .asText())
+                    .isEqualTo("df -h");
+            assertThat(rescuer.get("/vms/web/guest/content?path=/etc/absent").code())
+                    .isEqualTo("rescue-failed");
+        }
+        assertThat(manager.get("/audit").body().toString())
+                .contains("ran df, -h in web", "set the password of root in web", "path=/etc/absent")
+                .doesNotContain("hidden");
+    }
+
+    private RestClient clientWith(String role) {
+        String body = "{\"name\": \"%1$s\", \"roles\": [\"%1$s\"]}".formatted(role);
+        return new RestClient(
+                manager.manager.restPort(),
+                manager.post("/tokens", body).body().path("token").asText());
+    }
+
+    @Test
+    void aLentDiskHasOneOwnerAtATimeAndComesBackWithItsSnapshots() {
+        manager.post("/vms", """
+                {"name": "db", "cpuCores": 1, "memoryBytes": 67108864,
+                 "disks": [{"datastore": "shared", "sizeBytes": 1048576}, {"datastore": "shared", "sizeBytes": 1048576}]}""");
+        ended(manager.post("/vms/db/snapshots", "{\"name\": \"before\"}"));
+        JsonNode disks = manager.get("/vms/db").body().path("disks");
+        assertThat(manager.post("/vms/web/disks/disk0/actions/lend", "{\"to\": \"db\"}")
+                        .code())
+                .isEqualTo("reject-vm-runs");
+        assertThat(manager.post("/vms/db/disks/disk0/actions/lend", "{\"to\": \"db\"}")
+                        .code())
+                .isEqualTo("reject-loan-unfit");
+        agents.refuses = Command::hasPlugDevice;
+        until(() -> manager.post("/vms/db/disks/disk0/actions/lend", "{\"to\": \"web\"}")
+                .code()
+                .equals("device-not-plugged"));
+        assertThat(manager.get("/vms/db").body().path("disks"))
+                .as("the host has refused")
+                .isEqualTo(disks);
+        agents.refuses = _ -> false;
+        for (String disk : List.of("disk1", "disk0")) {
+            Answer lent = manager.post("/vms/db/disks/" + disk + "/actions/lend", "{\"to\": \"web\"}");
+            assertThat(lent.status()).as("%s", lent.body()).isEqualTo(200);
+        }
+        assertThat(manager.get("/vms/db").body().path("disks")).isEmpty();
+        assertThat(web().at("/disks/2/volume")).isEqualTo(disks.at("/0/volume"));
+
+        assertThat(List.of(
+                        manager.post("/vms/db/actions/start", ""),
+                        manager.send("PATCH", "/vms/db", "{\"desired\": \"started\"}"),
+                        manager.post("/vms/db/snapshots/before/actions/revert", ""),
+                        manager.send("DELETE", "/vms/db/snapshots/before", null),
+                        manager.post("/vms", "{\"name\": \"twin\", \"copyOf\": \"db\"}"),
+                        manager.send("DELETE", "/vms/db", null)))
+                .extracting(Answer::code)
+                .containsOnly("reject-disk-lent");
+        assertThat(List.of(
+                        manager.post("/vms/web/snapshots", "{\"name\": \"mine\"}"),
+                        manager.post("/volumes/db-disk0/actions/resize", "{\"sizeBytes\": 4194304}")))
+                .extracting(Answer::code)
+                .containsOnly("reject-disk-borrowed");
+
+        assertThat(manager.send("DELETE", "/vms/web/disks/lent0", null).status())
+                .isEqualTo(200);
+        assertThat(web().path("vacatedDisks")).isEmpty();
+        manager.post("/vms/web/actions/stop", "{\"force\": true}");
+        until(() -> manager.send("DELETE", "/vms/web?disks=true", null).status() == 204);
+        assertThat(manager.get("/vms/db").body().path("disks")).isEqualTo(disks);
+        assertThat(ended(manager.post("/vms/db/snapshots/before/actions/revert", ""))
+                        .path("state")
+                        .asText())
+                .isEqualTo("done");
+    }
+
+    @Test
     void aSnapshotOrACloneSaysThatTheGuestAgentHasNotFrozenItsGuest() {
         agents.freezesFail = true;
         assertThat(manager.post("/vms/web/snapshots", "{\"name\": \"a\"}")

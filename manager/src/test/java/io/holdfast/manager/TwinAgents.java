@@ -46,6 +46,7 @@ final class TwinAgents implements AutoCloseable {
     volatile int guestExitCode;
 
     volatile boolean freezesFail;
+    final TwinGuest guest = new TwinGuest();
 
     final Queue<List<String>> guestCommands = new ConcurrentLinkedQueue<>();
 

@@ -406,6 +406,7 @@ final class TwinHost {
                         command.getAcknowledgeEnded().getRun());
             case PROBE_PEER -> result.setPeerAnswer(PeerAnswer.PEER_SILENT);
             case ASK_GUEST -> result.getGuestBuilder().setHostName("twin").addAddresses("192.0.2.7");
+            case RESCUE_GUEST -> world.guest.carryOut(command.getRescueGuest(), result);
             case MEASURE_USAGE -> {
                 Usage busy = Usage.newBuilder().setCpuCores(0.75).build();
                 result.getUsageBuilder().setHost(busy);

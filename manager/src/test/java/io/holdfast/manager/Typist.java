@@ -143,7 +143,9 @@ final class Typist implements AutoCloseable {
                 .results()
                 .map(word -> filled(word.group(1) == null ? word.group() : word.group(1)))
                 .toList());
-        arguments.addAll(json ? List.of("--language", language, "--json") : List.of("--language", language));
+        arguments.addAll(
+                arguments.contains("--") ? arguments.indexOf("--") : arguments.size(),
+                json ? List.of("--language", language, "--json") : List.of("--language", language));
         long began = System.nanoTime();
         Said said = runByAnybody(command, arguments);
         while (command.repeated

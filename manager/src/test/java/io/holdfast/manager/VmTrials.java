@@ -27,6 +27,7 @@ final class VmTrials {
         keys(trials);
         encryptedVms(trials);
         DeviceTrials.add(trials);
+        RescueTrials.add(trials);
     }
 
     private static void volumes(Trials trials) {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LibVirtConnection implements Hypervisor, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LibVirtConnection.class);
-    private static final long RECONNECT_MILLIS = 300;
+    static final long RECONNECT_MILLIS = 300;
     private static final long INVENTORY_MILLIS = 10_000;
 
     private static final String GUEST_PING = "{\"execute\":\"guest-ping\"}";
@@ -64,7 +64,7 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
             if ((int) LibVirt.EVENT_REGISTER.invokeExact() < 0) {
                 throw new IllegalStateException("libvirt's event loop can't be set up: " + LibVirt.lastError());
             }
-            Thread.ofPlatform().daemon().name("libvirt-events").start(LibVirtConnection::runEvents);
+            Thread.ofPlatform().daemon().name("libvirt-events").start(EventLoop::run);
             while (true) {
                 if (connect()) {
                     serve();
@@ -75,21 +75,6 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
             throw e;
-        } catch (Throwable e) {
-            throw Foreign.broken(e);
-        }
-    }
-
-    private static void runEvents() {
-        try {
-            while (true) {
-                if ((int) LibVirt.EVENT_RUN.invokeExact() < 0) {
-                    LOG.warn("libvirt's event loop: {}", LibVirt.lastError());
-                    Thread.sleep(RECONNECT_MILLIS);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (Throwable e) {
             throw Foreign.broken(e);
         }
@@ -485,6 +470,16 @@ public final class LibVirtConnection implements Hypervisor, Runnable {
     @Override
     public String askGuest(String uuid, String command, int seconds) throws Failure {
         return askAgent(uuid, command, seconds).orElse("");
+    }
+
+    @Override
+    public String commandGuest(String uuid, String command, int seconds) throws Failure {
+        return useDomain("ask", uuid, (borrowed, domain, arena) -> {
+            var answer =
+                    (MemorySegment) LibVirt.AGENT_COMMAND.invokeExact(domain, arena.allocateFrom(command), seconds, 0);
+            check(answer.address() == 0 ? -1 : 0, "ask the guest agent", borrowed);
+            return taken(answer);
+        });
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.holdfast.agent.state.EpochMemory;
 import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.RescueGuest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -133,7 +134,9 @@ public final class CommandDesk {
                     && !command.hasStorage()
                     && !command.hasReplicate()
                     && !command.hasMeasureUsage()
-                    && !command.hasProbeGuest()) {
+                    && !command.hasProbeGuest()
+                    && command.getRescueGuest().getStepCase() != RescueGuest.StepCase.READ
+                    && command.getRescueGuest().getStepCase() != RescueGuest.StepCase.PROCESS) {
                 results.put(key(command), result);
             }
             waiting = underWay.remove(key(command));

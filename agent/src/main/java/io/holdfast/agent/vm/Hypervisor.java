@@ -152,6 +152,11 @@ public interface Hypervisor extends Qmp.Monitors<Hypervisor.Failure> {
         return "";
     }
 
+    /** The same for a command whose failure a person must understand: an error of the guest's agent is thrown. */
+    default String commandGuest(String uuid, String command, int seconds) throws Failure {
+        throw new Failure("no guest agent can be reached here", false, false);
+    }
+
     /** Libvirt's domain capabilities, as XML; {@code type} is kvm or qemu. */
     default String capabilities(String emulator, String type) throws Failure {
         throw new Failure("nothing runs here", false, false);

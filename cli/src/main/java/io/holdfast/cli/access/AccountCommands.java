@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "account", description = "Who may sign in, and with which roles")
 public final class AccountCommands implements Runnable {
     static final String ROLES =
-            "viewer, operator, administrator, security-officer, auditor, fencer. On one cluster: ROLE@CLUSTER. On its VMs with a tag: ROLE@CLUSTER/TAG. On a folder: ROLE@CLUSTER:/FOLDER";
+            "viewer, operator, administrator, security-officer, auditor, fencer, rescuer. On one cluster: ROLE@CLUSTER. On its VMs with a tag: ROLE@CLUSTER/TAG. On a folder: ROLE@CLUSTER:/FOLDER";
 
     private final Holdfast root;
 

@@ -30,6 +30,10 @@ import picocli.CommandLine.Parameters;
             VmAdapter.class,
             VmEncryption.class,
             VmOperationList.class,
+            VmRescue.Exec.class,
+            VmRescue.Copy.class,
+            VmRescue.Password.class,
+            VmRescue.Lend.class,
             VmSuspension.Suspend.class,
             VmSuspension.Resume.class,
             VmSuspension.Discard.class
@@ -46,7 +50,7 @@ public final class VmCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, reboot, schedule, reset, suspend, resume, fence, ended, release, console, guest, disc, move, encrypt, export, accept or delete");
+                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, reboot, schedule, reset, suspend, resume, fence, ended, release, console, guest, exec, copy, password, lend, disc, move, encrypt, export, accept or delete");
     }
 
     @Command(name = "list", description = "All VMs")

@@ -75,7 +75,10 @@ final class VmDeletion {
         // The manager deletes it with the VM.
         boolean firmware =
                 vm.hasFirmwareVolume() && vm.firmwareVolume().volume().equals(volume.file());
+        boolean borrowed = vm.disks().stream()
+                .anyMatch(disk -> disk.borrowed() && disk.volume().equals(volume.file()));
         return !onlyRead
+                && !borrowed
                 && !firmware
                 && !volume.image()
                 && volume.vms().stream().map(Api.Reference::id).toList().equals(List.of(vm.id()));

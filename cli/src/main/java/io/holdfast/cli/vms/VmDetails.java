@@ -168,6 +168,8 @@ final class VmDetails {
                     View.value(disk.address()));
         }
         disks.print(session.terminal(), "");
+        vm.lentDisks()
+                .forEach(lent -> session.terminal().line(session.words().of("vm.diskIsLent", vm.name(), lent.id())));
         for (Api.Disk disk : vm.disks()) {
             if (LiveMigration.shared(disk)) {
                 List<String> others =

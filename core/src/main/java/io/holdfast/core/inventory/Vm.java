@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param nestedVirtualization its guest can be a hypervisor, from its next start on
  * @param replica its part in a plan with two sites; null: it is not replicated
  * @param generation rises whenever its disks may have gone back in time. The core alone sets it
+ * @param loans its disks that other VMs have for a while. They are not among its disks meanwhile
  */
 public record Vm(
         VmId id,
@@ -54,7 +55,8 @@ public record Vm(
         boolean nestedVirtualization,
         @Nullable Replica replica,
         long generation,
-        Origin origin) {
+        Origin origin,
+        List<Loan> loans) {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
 
@@ -62,6 +64,7 @@ public record Vm(
         disks = List.copyOf(disks);
         nics = List.copyOf(nics);
         slots = List.copyOf(slots);
+        loans = List.copyOf(loans);
         tags = tags.stream().distinct().sorted().toList();
     }
 
@@ -90,6 +93,13 @@ public record Vm(
 
         public Origin withAddress(String other) {
             return new Origin(createdWallMillis, templateId, templateName, templateVersion, other);
+        }
+    }
+
+    /** @param order the ids of all disks of the owner, by which this one finds its position again */
+    public record Loan(Disk disk, List<String> order) {
+        public Loan {
+            order = List.copyOf(order);
         }
     }
 
@@ -134,7 +144,8 @@ public record Vm(
                 false,
                 null,
                 0,
-                Origin.UNKNOWN);
+                Origin.UNKNOWN,
+                List.of());
     }
 
     /** A VM of the kind that all were once. */

@@ -34,6 +34,7 @@ public final class VmBuilder {
     private @Nullable Replica replica;
     private long generation;
     private Vm.Origin origin;
+    private List<Vm.Loan> loans;
 
     VmBuilder(Vm vm) {
         id = vm.id();
@@ -63,6 +64,7 @@ public final class VmBuilder {
         replica = vm.replica();
         generation = vm.generation();
         origin = vm.origin();
+        loans = vm.loans();
     }
 
     public VmBuilder id(VmId other) {
@@ -195,6 +197,11 @@ public final class VmBuilder {
         return this;
     }
 
+    public VmBuilder loans(List<Vm.Loan> other) {
+        loans = other;
+        return this;
+    }
+
     public Vm build() {
         return new Vm(
                 id,
@@ -223,6 +230,7 @@ public final class VmBuilder {
                 nestedVirtualization,
                 replica,
                 generation,
-                origin);
+                origin,
+                loans);
     }
 }

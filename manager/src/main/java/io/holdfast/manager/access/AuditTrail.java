@@ -60,7 +60,17 @@ public final class AuditTrail {
     private static final int FIRST_REFUSAL = 400;
     private static final int KEYLESS_LENGTH = 64;
     private static final Set<String> SECRET = Set.of(
-            "password", "present", "link", "token", "code", "key", "secret", "userdata", "clientdata", "attestation");
+            "password",
+            "present",
+            "link",
+            "token",
+            "code",
+            "key",
+            "secret",
+            "userdata",
+            "clientdata",
+            "attestation",
+            "standardinput");
     /** A private key, or a recovery key, even a mistyped one. */
     private static final Pattern KEY_TEXT = Pattern.compile("PRIVATE KEY-----|(?is:HFRK1.{64})");
 

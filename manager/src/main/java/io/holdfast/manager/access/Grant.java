@@ -22,9 +22,9 @@ public record Grant(Role role, String cluster, String tag, String folder) implem
             .thenComparing(Grant::tag)
             .thenComparing(Grant::folder);
 
-    /** Every role, everywhere: what root on a management node has. An operator is a fencer too. */
+    /** Every role, everywhere: what root on a management node has. An administrator is fencer and rescuer too. */
     public static final List<Grant> ALL = Arrays.stream(Role.values())
-            .filter(role -> role != Role.FENCER)
+            .filter(role -> role != Role.FENCER && role != Role.RESCUER)
             .map(Grant::global)
             .toList();
 

@@ -291,6 +291,12 @@ public final class Permissions {
             viewer            GET    /vms/{vm}/customization                         group
             operator          DELETE /vms/{vm}/customization                         folder   one
             viewer            GET    /vms/{vm}/guest                                 group
+            rescuer           POST   /vms/{vm}/guest/processes                       group    one
+            rescuer           GET    /vms/{vm}/guest/processes/{process}             group
+            rescuer           GET    /vms/{vm}/guest/content                         group
+            rescuer           PUT    /vms/{vm}/guest/content                         group    one
+            rescuer           PUT    /vms/{vm}/guest/password                        group    one
+            operator          POST   /vms/{vm}/disks/{disk}/actions/lend             cluster  one
             operator          POST   /vms/{vm}/disks                                 folder   one
             operator          DELETE /vms/{vm}/disks/{disk}                          cluster  one
             operator          POST   /vms/{vm}/nics                                  folder   one

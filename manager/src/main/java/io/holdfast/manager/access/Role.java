@@ -21,12 +21,14 @@ public enum Role {
     /** Reads who did what. */
     AUDITOR,
     /** Ends guests, holds them down and releases them, and nothing else. It is for tokens that lie in guests. */
-    FENCER;
+    FENCER,
+    /** Runs programs, copies files and sets passwords inside guests. An operator may not. */
+    RESCUER;
 
     /** The narrowest scope that this role can be given on. Accounts and the audit belong to no cluster. */
     public Scope narrowest() {
         return switch (this) {
-            case VIEWER, OPERATOR, FENCER -> Scope.GROUP;
+            case VIEWER, OPERATOR, FENCER, RESCUER -> Scope.GROUP;
             case ADMINISTRATOR -> Scope.CLUSTER;
             case SECURITY_OFFICER, AUDITOR -> Scope.GLOBAL;
         };
@@ -36,7 +38,7 @@ public enum Role {
     public boolean covers(Role asked) {
         return this == asked
                 || asked == VIEWER
-                || (this == ADMINISTRATOR && asked == OPERATOR)
+                || (this == ADMINISTRATOR && (asked == OPERATOR || asked == RESCUER))
                 || (asked == FENCER && covers(OPERATOR));
     }
 
@@ -47,7 +49,7 @@ public enum Role {
     public static boolean clash(Collection<Role> roles) {
         return roles.stream()
                         .filter(role -> role != VIEWER)
-                        .map(role -> role == OPERATOR || role == FENCER ? ADMINISTRATOR : role)
+                        .map(role -> ADMINISTRATOR.covers(role) ? ADMINISTRATOR : role)
                         .distinct()
                         .count()
                 > 1;

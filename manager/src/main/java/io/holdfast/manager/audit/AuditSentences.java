@@ -28,8 +28,8 @@ public final class AuditSentences {
     private static final Map<String, String> PAST = Map.of(
             "take", "took", "give", "gave", "make", "made", "put", "put", "set", "set", "reset", "reset", "shut",
             "shut", "read", "read", "run", "ran", "send", "sent");
-    private static final Map<String, String> DOUBLED =
-            Map.of("stop", "stopped", "plan", "planned", "tag", "tagged", "cancel", "cancelled");
+    private static final Map<String, String> MORE_PAST =
+            Map.of("lend", "lent", "stop", "stopped", "plan", "planned", "tag", "tagged", "cancel", "cancelled");
     private static final Map<String, List<Row>> ROWS = read();
 
     private AuditSentences() {}
@@ -180,7 +180,7 @@ public final class AuditSentences {
     private static String past(String phrase) {
         String verb = phrase.split(" ", 2)[0];
         String regular = verb.endsWith("e") ? verb + "d" : verb.replaceFirst("(?<=[^aeiou])y$", "i") + "ed";
-        return PAST.getOrDefault(verb, DOUBLED.getOrDefault(verb, regular)) + phrase.substring(verb.length());
+        return PAST.getOrDefault(verb, MORE_PAST.getOrDefault(verb, regular)) + phrase.substring(verb.length());
     }
 
     private static Api.Translations said(AuditText text, Words... arguments) {

@@ -10,9 +10,9 @@ import io.holdfast.manager.view.VmView;
 import org.jspecify.annotations.Nullable;
 
 /** A run as its host reports it. */
-record GuestRun(Host host, long number, boolean hasGuestAgent) {
+public record GuestRun(Host host, long number, boolean hasGuestAgent) {
     /** Null: the VM is off, or its host has not reported the run. */
-    static @Nullable GuestRun of(State state, VmId vm) {
+    public static @Nullable GuestRun of(State state, VmId vm) {
         return state.guestPlacement(vm) instanceof Placement placement
                         && placement.live()
                         && state.hosts().get(placement.servingHost()) instanceof Host host

@@ -299,9 +299,9 @@ public final class Doorkeeper {
                 .toList();
     }
 
-    /** What the audit keeps of the query: which file was read, and why root acted alone. */
+    /** What the audit keeps of the query: which file was read or written, and why root acted alone. */
     private static String query(Context context, String operation) {
-        if (operation.endsWith("/disks/{disk}/content")) {
+        if (operation.endsWith("/disks/{disk}/content") || operation.endsWith("/guest/content")) {
             return "?" + context.queryString();
         }
         boolean root = caller(context).filter(Caller.ROOT::equals).isPresent();

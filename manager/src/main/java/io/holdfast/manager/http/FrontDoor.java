@@ -101,12 +101,13 @@ public final class FrontDoor implements Handler {
     }
 
     /**
-     * What a volume is to hold. No foreign page can send it unasked either: browsers ask us before they send a PUT, and
-     * are refused.
+     * What a volume or a guest's file is to hold. No foreign page can send it unasked either: browsers ask us before
+     * they send a PUT, and are refused.
      */
     public static boolean isContent(Context context) {
         return context.req().getMethod().equals("PUT")
-                && context.path().startsWith(RestServer.PREFIX + "/volumes/")
+                && (context.path().startsWith(RestServer.PREFIX + "/volumes/")
+                        || context.path().matches(RestServer.PREFIX + "/vms/[^/]+/guest/content"))
                 && "application/octet-stream".equals(context.header("Content-Type"));
     }
 

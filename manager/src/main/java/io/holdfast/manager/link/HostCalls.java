@@ -298,7 +298,7 @@ public final class HostCalls {
         return failure(result, timeLimit);
     }
 
-    static @Nullable String failure(@Nullable CommandResult result, Duration limit) {
+    public static @Nullable String failure(@Nullable CommandResult result, Duration limit) {
         if (result == null) {
             return "no answer within " + limit.toSeconds() + " s";
         }

@@ -114,6 +114,7 @@ final class AddedFields {
             Field.of(GuestDevices.class, "passthrough", "[]"),
             Field.of(GuestDevices.class, "timeZone", "\"\""),
             Field.of(Vm.class, "generation", "0"),
+            Field.of(Vm.class, "loans", "[]"),
             Field.of(Host.class, "deviceLabels", "[]"),
             Field.of(Host.class, "site", "\"\""),
             Field.of(Rule.VmHost.class, "sites", "[]"),

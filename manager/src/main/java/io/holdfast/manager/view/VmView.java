@@ -6,6 +6,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.guests.GuestFence;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.health.Report;
@@ -76,6 +77,7 @@ public final class VmView {
                 .cpuCores(vm.cpuCores())
                 .memoryBytes(vm.memoryBytes())
                 .vacatedDisks(slots.vacated())
+                .lentDisks(vm.loans().isEmpty() ? null : lentDisks(state, vm))
                 .disks(disks(state, vm, slots))
                 .firmwareVolume(firmwareVolume(state, vm.firmwareDisk()))
                 .nics(nics(vm, slots))
@@ -142,9 +144,26 @@ public final class VmView {
                     .format(Sharing.formatCode(disk.format()))
                     .sharing(Texts.code(Sharing.of(disk.format())))
                     .sharedWith(disk.shared() ? partners(state, vm, disk) : null)
+                    .borrowed(Loans.findLender(state.vms().values(), disk) == null ? null : true)
                     .address(slots.address(disk)));
         }
         return disks;
+    }
+
+    /** Only ids, because the reader may have no role on the borrower. */
+    private static List<Api.LentDisk> lentDisks(State state, Vm vm) {
+        List<Api.LentDisk> all = new ArrayList<>();
+        for (Vm.Loan loan : vm.loans()) {
+            if (Loans.findBorrower(state.vms().values(), loan) instanceof Vm borrower) {
+                borrower.disks().stream()
+                        .filter(loan.disk()::sameVolume)
+                        .forEach(there -> all.add(new Api.LentDisk()
+                                .id(loan.disk().id())
+                                .borrowerId(borrower.id().value())
+                                .borrowedAs(there.id())));
+            }
+        }
+        return all;
     }
 
     private static List<Api.Reference> partners(State state, Vm vm, Disk disk) {

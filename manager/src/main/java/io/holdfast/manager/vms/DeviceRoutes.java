@@ -6,6 +6,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.decision.operations.VmOperation;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.NetworkAddress;
@@ -88,6 +89,7 @@ public final class DeviceRoutes {
         return List.of(
                 Route.post("/vms/{vm}/disks", this::plugDisk),
                 Route.delete("/vms/{vm}/disks/{disk}", this::unplugDisk),
+                Route.post("/vms/{vm}/disks/{disk}/actions/lend", this::lendDisk),
                 Route.post("/vms/{vm}/nics", this::plugNic),
                 Route.patch("/vms/{vm}/nics/{mac}", this::changeNic),
                 Route.delete("/vms/{vm}/nics/{mac}", this::unplugNic),
@@ -207,6 +209,45 @@ public final class DeviceRoutes {
                             .warnings(vacated.isEmpty() ? null : List.of(beside(disk, vacated)))
                             .toString());
         }));
+    }
+
+    /** The borrower gives the disk back by unplugging it. */
+    private void lendDisk(Context context) {
+        if (writes.replayed(context)) {
+            return;
+        }
+        var found = directory.guest(context.pathParam("vm"));
+        ClusterLoop loop = found.loop();
+        State state = loop.state();
+        Vm owner = found.thing();
+        Fields fields = Fields.of(context.body());
+        Vm borrower = Directory.vmIn(state, "to", fields.text("to"));
+        fields.end();
+        String id = context.pathParam("disk");
+        Disk own = owner.guestDisks().stream()
+                .filter(disk -> disk.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> ProblemException.of(Rejected.reject(
+                        Rejected.Code.NOT_FOUND, "disk", Refusal.REJECT_UNKNOWN_DEVICE, owner.name(), id)));
+        String freeId = IntStream.iterate(0, number -> number + 1)
+                .mapToObj(number -> Loans.ID_PREFIX + number)
+                .filter(name ->
+                        borrower.disks().stream().noneMatch(disk -> disk.id().equals(name)))
+                .findFirst()
+                .orElseThrow();
+        Disk disk = new Disk(freeId, own.datastore(), own.volume(), own.sizeBytes(), own.readOnly(), own.format());
+        refuse(
+                state,
+                new Request.PlugDisk(
+                        borrower.id(), disk, false, RunGuards.expected(state, borrower, disk), owner.id()));
+        RunChanges.requireAnswering(state, borrower);
+        synchronized (runs.turn(borrower.id())) {
+            Request.PlugDisk.Guard guard = new RunGuards(hosts).ask(loop.state(), borrower, disk);
+            writes.carryOut(
+                    context, loop, "PlugDisk", new Request.PlugDisk(borrower.id(), disk, false, guard, owner.id()));
+            plug(context, loop, borrower, disk);
+        }
+        answer(context, loop, "PlugDisk", owner.id(), 200);
     }
 
     /** A BIOS boots only its first disk, and nothing would tell why the guest stays dark. */

@@ -7,6 +7,7 @@ import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.decision.operations.VmOperation;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostId;
@@ -344,6 +345,7 @@ public final class VmRoutes {
                 ? List.of()
                 : vm.guestDisks().stream()
                         .filter(disk -> !disk.readOnly() || disk.id().equals(NewVm.SEED))
+                        .filter(disk -> Loans.findLender(state.vms().values(), disk) == null)
                         .toList();
         return state.volumes().values().stream()
                 .filter(volume -> !volume.image() && disks.stream().anyMatch(volume::is))

@@ -26,7 +26,7 @@ class GuestProbesTest {
             new Class<?>[] {Hypervisor.class},
             (proxy, method, arguments) -> arguments.length == 1 ? "<domain/>" : answer((String) arguments[1])));
 
-    private static LocalRuns running() {
+    static LocalRuns running() {
         LocalRuns runs = new LocalRuns();
         runs.add(new LocalRun(
                 "vm",

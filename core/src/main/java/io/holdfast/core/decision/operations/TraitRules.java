@@ -105,6 +105,28 @@ final class TraitRules {
         };
     }
 
+    /** Its guest, its snapshots and its copies need all its disks. */
+    static Cell diskLent(VmOperation operation) {
+        return switch (operation) {
+            case START, RESTART, SUSPEND, SNAPSHOT, MEMORY_SNAPSHOT, DELETE_SNAPSHOT, REVERT, CLONE -> REFUSE;
+            case TEMPLATE, OVA_EXPORT, BACKUP, DISK_EXPORT, ADD_DISK, ADD_ENCRYPTED_DISK, ADD_SHARED_DISK -> REFUSE;
+            case REMOVE_DISK, STORAGE_MIGRATION, ENCRYPT, REPLICATE, DELETE -> REFUSE;
+            case STOP, RESET, LIVE_MIGRATION, COLD_MIGRATION, SNAPSHOT_PLAN, COPY_DISK, DOWNLOAD_DISK -> ALLOW;
+            case RESIZE_DISK, ADD_ADAPTER, REMOVE_ADAPTER, ADD_DEVICE -> ALLOW;
+        };
+    }
+
+    /** The disk must go back as the same volume, with its owner's snapshots and no others. */
+    static Cell diskBorrowed(VmOperation operation) {
+        return switch (operation) {
+            case SUSPEND, SNAPSHOT, MEMORY_SNAPSHOT, REVERT, CLONE, TEMPLATE, RESIZE_DISK -> REFUSE;
+            case STORAGE_MIGRATION, ENCRYPT, REPLICATE -> REFUSE;
+            case START, STOP, RESTART, RESET, LIVE_MIGRATION, COLD_MIGRATION, SNAPSHOT_PLAN, DELETE_SNAPSHOT -> ALLOW;
+            case OVA_EXPORT, BACKUP, DISK_EXPORT, COPY_DISK, DOWNLOAD_DISK, ADD_DISK, ADD_ENCRYPTED_DISK -> ALLOW;
+            case ADD_SHARED_DISK, REMOVE_DISK, ADD_ADAPTER, REMOVE_ADAPTER, ADD_DEVICE, DELETE -> ALLOW;
+        };
+    }
+
     static Cell noBootDevice(VmOperation operation) {
         return switch (operation) {
             case START, RESTART -> REFUSE;

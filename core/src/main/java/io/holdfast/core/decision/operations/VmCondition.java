@@ -13,6 +13,8 @@ public enum VmCondition implements Bundled {
     REPLICATED,
     COLD_ONLY,
     UNMANAGED,
+    DISK_LENT,
+    DISK_BORROWED,
     NO_BOOT_DEVICE,
     FENCED,
     DISK_MIGRATING,
@@ -48,6 +50,8 @@ public enum VmCondition implements Bundled {
             case REPLICATED -> TraitRules.replicated(operation);
             case COLD_ONLY -> TraitRules.coldOnly(operation);
             case UNMANAGED -> StateRules.unmanaged(operation);
+            case DISK_LENT -> TraitRules.diskLent(operation);
+            case DISK_BORROWED -> TraitRules.diskBorrowed(operation);
             case NO_BOOT_DEVICE -> TraitRules.noBootDevice(operation);
             case FENCED -> StateRules.fenced(operation);
             case DISK_MIGRATING -> WorkRules.diskMigrating(operation);

@@ -8,6 +8,7 @@ import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.decision.placement.Unverified;
 import io.holdfast.core.decision.recovery.GuestFences;
 import io.holdfast.core.guests.GuestFence;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -46,6 +47,8 @@ public final class VmConditions {
             case REPLICATED -> vm.replica() != null ? encryption(asked, Phrase.ENCRYPTION_REPLICATED) : null;
             case COLD_ONLY -> vm.ha().liveMigration() ? null : Reasons.noMigration(asked, Message.MOVE_NOT_LIVE);
             case UNMANAGED -> unmanaged(asked);
+            case DISK_LENT -> diskLent(asked);
+            case DISK_BORROWED -> diskBorrowed(asked);
             case NO_BOOT_DEVICE -> boots(vm.atNextStart()) ? null : asked.notNow("disks", Refusal.REJECT_START_NO_DISK);
             case FENCED -> fenced(asked);
             case DISK_MIGRATING -> diskMigrating(asked);
@@ -97,6 +100,24 @@ public final class VmConditions {
         return asked.vm().hasPassthrough()
                 ? asked.conflict("vm", Refusal.REJECT_PASSTHROUGH, Phrase.DEVICE_NO_MEMORY.asArgument())
                 : null;
+    }
+
+    private static @Nullable Rejected diskLent(Question asked) {
+        if (asked.vm().loans().isEmpty()) {
+            return null;
+        }
+        Vm.Loan loan = asked.vm().loans().getFirst();
+        Vm borrower = Loans.findBorrower(asked.turn().vms().values(), loan);
+        return asked.notNow("vm", Refusal.REJECT_DISK_LENT, loan.disk().id(), borrower == null ? "-" : borrower.name());
+    }
+
+    private static @Nullable Rejected diskBorrowed(Question asked) {
+        for (Disk disk : asked.vm().disks()) {
+            if (Loans.findLender(asked.turn().vms().values(), disk) instanceof Vm lender) {
+                return asked.notNow("vm", Refusal.REJECT_DISK_BORROWED, disk.id(), lender.name());
+            }
+        }
+        return null;
     }
 
     private static @Nullable Rejected unmanaged(Question asked) {

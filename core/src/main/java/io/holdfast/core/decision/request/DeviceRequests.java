@@ -8,6 +8,7 @@ import io.holdfast.core.Request.PlugDisk.Guard;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.datastores.AddedLease;
 import io.holdfast.core.decision.operations.OperationTable;
+import io.holdfast.core.decision.operations.VmCondition;
 import io.holdfast.core.decision.operations.VmConditions;
 import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.placement.HostCapacity;
@@ -15,6 +16,7 @@ import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.guests.Generations;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -25,6 +27,7 @@ import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.LeaseGeneration;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.snapshots.SnapshotHolds;
@@ -38,6 +41,17 @@ import org.jspecify.annotations.Nullable;
  * and until the run has let go of it: so every proof covers it, and no other VM can have it.
  */
 final class DeviceRequests {
+    private static final VmCondition[] DISKS_IN_USE = {
+        VmCondition.TEST_COPY,
+        VmCondition.STARTING,
+        VmCondition.SUSPENDED,
+        VmCondition.COPYING_BACK,
+        VmCondition.SNAPSHOT_WORK,
+        VmCondition.UNVERIFIED,
+        VmCondition.HALF_REVERTED,
+        VmCondition.DISK_UNFINISHED
+    };
+
     private DeviceRequests() {}
 
     static @Nullable Rejected plug(StepDraft turn, Request.PlugDisk plug) {
@@ -48,6 +62,9 @@ final class DeviceRequests {
         Disk disk = plug.disk();
         if (present.disks().stream().anyMatch(other -> other.id().equals(disk.id()))) {
             return reject(Rejected.Code.CONFLICT, "disks", Refusal.REJECT_ID_TAKEN, disk.id());
+        }
+        if (plug.lender() instanceof VmId lender && lend(turn, lender, present, disk) instanceof Rejected kept) {
+            return kept;
         }
         Placement live = turn.live(plug.vm());
         Rejected busy = OperationTable.refusal(turn, VmOperation.ADD_DISK, present);
@@ -86,11 +103,58 @@ final class DeviceRequests {
                 turn.guard(plug.vm(), new LeaseGeneration(disk.datastore(), guard.generation()));
             }
             // The successor of a removed disk may be an older copy of it.
-            boolean exchanged = live == null && !Slots.of(present).vacated().isEmpty();
+            boolean exchanged = live == null
+                    && plug.lender() == null
+                    && !Slots.of(present).vacated().isEmpty();
             turn.put(exchanged ? Generations.renew(changed, turn.wall()) : changed);
             SharedVolumes.changed(turn);
         }
         return rejected;
+    }
+
+    /** Takes the disk from its owner in the step that gives it to the borrower. */
+    private static @Nullable Rejected lend(StepDraft turn, VmId lender, Vm borrower, Disk wanted) {
+        if (!(turn.vms().get(lender) instanceof Vm owner)) {
+            return Rejected.unknown(lender);
+        }
+        Disk disk = owner.guestDisks().stream()
+                .filter(wanted::sameVolume)
+                .findFirst()
+                .orElse(null);
+        if (disk == null || disk.format() != wanted.format() || !wanted.id().startsWith(Loans.ID_PREFIX)) {
+            return missing(owner, wanted.volume());
+        }
+        if (owner.id().equals(borrower.id())
+                || disk.readOnly()
+                || disk.shared()
+                || owner.replica() != null
+                || borrower.replica() != null
+                || Loans.findLender(turn.vms().values(), disk) != null) {
+            return reject(Rejected.Code.CONFLICT, "disk", Refusal.REJECT_LOAN_UNFIT, owner.name(), disk.id());
+        }
+        // A template asks the same of its VM: that nothing works on its disks.
+        Rejected busy = Rejected.first(
+                OperationTable.refusalBy(turn, VmOperation.REVERT, owner, VmCondition.RUNNING),
+                OperationTable.refusalBy(turn, VmOperation.TEMPLATE, owner, DISKS_IN_USE),
+                OperationTable.refusalBy(
+                        turn, VmOperation.SNAPSHOT, owner, VmCondition.DOWN, VmCondition.DISK_MIGRATING),
+                OperationTable.refusalBy(turn, VmOperation.SNAPSHOT, borrower, VmCondition.DISK_MIGRATING));
+        if (busy == null) {
+            turn.put(Loans.lend(owner, disk));
+        }
+        return busy;
+    }
+
+    /** Follows every request: a lent disk goes back to its owner as soon as no VM has it. */
+    static void settleLoans(StepDraft turn) {
+        for (Vm owner : turn.vms().values()) {
+            for (Vm.Loan loan : owner.loans()) {
+                if (Loans.findBorrower(turn.vms().values(), loan) == null
+                        && turn.datastores().containsKey(loan.disk().datastore())) {
+                    turn.put(Loans.takeBack(turn.vm(owner.id()), loan));
+                }
+            }
+        }
     }
 
     /** A datastore that is new to the run is judged as for a start there. */
@@ -162,6 +226,12 @@ final class DeviceRequests {
             return busy(present);
         }
         Vm changed = Slots.fixed(present).withDisks(left);
+        if (unplug.disk().startsWith(Loans.ID_PREFIX)) {
+            // No disk will replace a borrowed one.
+            changed = changed.withSlots(changed.slots().stream()
+                    .filter(slot -> !slot.device().equals(unplug.disk()))
+                    .toList());
+        }
         Rejected kept = SnapshotHolds.keeps(turn, changed);
         if (kept == null) {
             turn.put(changed);

@@ -72,6 +72,7 @@ public final class Requests {
         rejected = rejected != null ? rejected : ReplicaGuard.after(turn, former, request);
         rejected = rejected != null ? rejected : SharedDiskGuard.after(turn, former, request);
         if (rejected == null) {
+            DeviceRequests.settleLoans(turn);
             RequestText text = before != null ? before : RequestText.of(turn, request);
             String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);
             turn.tell(Message.OPERATOR_DID, text.about(), words);

@@ -108,6 +108,7 @@ final class VmRequests {
                 .but()
                 .replica(present.replica())
                 .generation(present.generation())
+                .loans(present.loans())
                 .build();
         // Proofs are sought for the disks of this record: they must be the disks that the live run has.
         boolean sameDevices = before.disks().equals(vm.disks())
@@ -120,6 +121,7 @@ final class VmRequests {
         Settling.releaseReadOnly(turn, vm);
         boolean starts = vm.requested() == RequestedState.STARTED && before.requested() != RequestedState.STARTED;
         Rejected rejected = Rejected.first(
+                starts ? OperationTable.refusalBy(turn, VmOperation.START, vm, VmCondition.DISK_LENT) : null,
                 SnapshotHolds.keeps(turn, vm),
                 vm.hardware().equals(before.atNextStart().hardware()) ? null : hardwareBarred(turn, before, vm),
                 PowerSchedules.check(vm),

@@ -1,0 +1,155 @@
+package io.holdfast.agent.vm.live;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
+import io.holdfast.agent.vm.Hypervisor;
+import io.holdfast.protocol.agent.GuestFilePart;
+import io.holdfast.protocol.agent.GuestPassword;
+import io.holdfast.protocol.agent.GuestProgram;
+import io.holdfast.protocol.agent.RescueAnswer;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Programs, files and passwords in one guest, by the commands of QEMU's guest agent. A guest may answer anything. */
+record GuestAgent(Hypervisor hypervisor, String uuid) {
+    private static final Gson JSON = new Gson();
+    private static final int MAX_PART_BYTES = 512 << 10;
+    private static final int SECONDS = 10;
+    private static final long POLL_MILLIS = 100;
+    private static final int SIGNAL_BASE = 128;
+
+    long start(GuestProgram program) throws Hypervisor.Failure {
+        List<String> words = program.getCommandList();
+        // Without any input, the program gets an empty standard input.
+        Map<String, Object> arguments = new HashMap<>(
+                Map.of("path", words.getFirst(), "arg", words.subList(1, words.size()), "capture-output", true));
+        if (!program.getInput().isEmpty()) {
+            arguments.put("input-data", encode(program.getInput()));
+        }
+        return call(
+                "guest-exec",
+                arguments,
+                said -> said.getAsJsonObject().get("pid").getAsLong());
+    }
+
+    RescueAnswer status(long process) throws Hypervisor.Failure {
+        return call("guest-exec-status", Map.of("pid", process), said -> {
+            JsonObject status = said.getAsJsonObject();
+            ByteString output = decode(status, "out-data");
+            ByteString errors = decode(status, "err-data");
+            return RescueAnswer.newBuilder()
+                    .setProcess(process)
+                    .setExited(status.get("exited").getAsBoolean())
+                    .setExitCode(
+                            status.has("signal")
+                                    ? SIGNAL_BASE + status.get("signal").getAsLong()
+                                    : status.has("exitcode")
+                                            ? status.get("exitcode").getAsLong()
+                                            : 0)
+                    .setData(cut(output))
+                    .setErrors(cut(errors))
+                    .setTruncated(Math.max(output.size(), errors.size()) > MAX_PART_BYTES)
+                    .build();
+        });
+    }
+
+    /** Runs a short program, and waits for its end. */
+    RescueAnswer run(String... command) throws Hypervisor.Failure, InterruptedException {
+        long process =
+                start(GuestProgram.newBuilder().addAllCommand(List.of(command)).build());
+        long deadline = System.nanoTime() + SECONDS * 1_000_000_000L;
+        do {
+            Thread.sleep(POLL_MILLIS);
+            RescueAnswer status = status(process);
+            if (status.getExited()) {
+                return status;
+            }
+        } while (System.nanoTime() - deadline < 0);
+        throw new Hypervisor.Failure(command[0] + " has not ended within " + SECONDS + " s", true, false);
+    }
+
+    ByteString read(GuestFilePart part) throws Hypervisor.Failure {
+        long handle = open(part.getPath(), "rb");
+        try {
+            if (part.getOffset() > 0) {
+                send("guest-file-seek", Map.of("handle", handle, "offset", part.getOffset(), "whence", "set"));
+            }
+            return call(
+                    "guest-file-read",
+                    Map.of("handle", handle, "count", MAX_PART_BYTES),
+                    said -> cut(decode(said.getAsJsonObject(), "buf-b64")));
+        } finally {
+            send("guest-file-close", Map.of("handle", handle));
+        }
+    }
+
+    void write(GuestFilePart part) throws Hypervisor.Failure, InterruptedException {
+        if (part.getOffset() == 0 && part.getPath().startsWith("/")) {
+            // The guest agent would make a new file writable for everybody, whatever its umask is.
+            RescueAnswer made = run("/bin/sh", "-c", "umask 077 && : >>\"$0\"", part.getPath());
+            if (made.getExitCode() != 0) {
+                throw new Hypervisor.Failure(made.getErrors().toStringUtf8(), false, false);
+            }
+        }
+        long handle = open(part.getPath(), part.getOffset() == 0 ? "wb" : "ab");
+        try {
+            if (!part.getData().isEmpty()) {
+                long written = call(
+                        "guest-file-write",
+                        Map.of("handle", handle, "buf-b64", encode(part.getData())),
+                        said -> said.getAsJsonObject().get("count").getAsLong());
+                if (written != part.getData().size()) {
+                    throw new Hypervisor.Failure("the guest has written only a part; is its disk full?", false, false);
+                }
+            }
+        } finally {
+            // A full disk may show only here.
+            send("guest-file-close", Map.of("handle", handle));
+        }
+    }
+
+    void setPassword(GuestPassword wanted) throws Hypervisor.Failure {
+        send(
+                "guest-set-user-password",
+                Map.of("username", wanted.getUser(), "password", encode(wanted.getPasswordBytes()), "crypted", false));
+    }
+
+    private long open(String path, String mode) throws Hypervisor.Failure {
+        return call("guest-file-open", Map.of("path", path, "mode", mode), JsonElement::getAsLong);
+    }
+
+    private void send(String command, Map<String, Object> arguments) throws Hypervisor.Failure {
+        boolean _ = call(command, arguments, JsonElement::isJsonObject);
+    }
+
+    private <T> T call(String command, Map<String, Object> arguments, Function<JsonElement, T> reader)
+            throws Hypervisor.Failure {
+        String said =
+                hypervisor.commandGuest(uuid, JSON.toJson(Map.of("execute", command, "arguments", arguments)), SECONDS);
+        try {
+            return reader.apply(JSON.fromJson(said, JsonObject.class).get("return"));
+        } catch (RuntimeException nonsense) {
+            throw new Hypervisor.Failure("the guest agent's answer to " + command + " makes no sense", true, false);
+        }
+    }
+
+    private static String encode(ByteString bytes) {
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    private static ByteString decode(JsonObject answer, String field) {
+        return answer.has(field)
+                ? ByteString.copyFrom(
+                        Base64.getDecoder().decode(answer.get(field).getAsString()))
+                : ByteString.EMPTY;
+    }
+
+    private static ByteString cut(ByteString bytes) {
+        return bytes.substring(0, Math.min(bytes.size(), MAX_PART_BYTES));
+    }
+}

@@ -1,0 +1,116 @@
+package io.holdfast.agent.vm.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.GuestFilePart;
+import io.holdfast.protocol.agent.GuestPassword;
+import io.holdfast.protocol.agent.GuestProgram;
+import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.agent.RescueAnswer;
+import io.holdfast.protocol.agent.RescueGuest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** With the real guest agent. */
+class GuestRescueTest {
+    @TempDir
+    Path folder;
+
+    private RealGuestAgent guest;
+
+    @BeforeEach
+    void start() throws IOException {
+        guest = new RealGuestAgent(folder);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        guest.close();
+    }
+
+    private CommandResult ask(RescueGuest.Builder step) {
+        return new GuestRescue(GuestProbesTest.running(), guest.hypervisor())
+                .carryOut(Command.newBuilder()
+                        .setRescueGuest(step.setVmId("vm").setRun(7))
+                        .build());
+    }
+
+    private RescueAnswer done(RescueGuest.Builder step) {
+        CommandResult result = ask(step);
+        assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
+        return result.getRescue();
+    }
+
+    private RescueAnswer shell(String script, String input) {
+        GuestProgram.Builder program = GuestProgram.newBuilder()
+                .addAllCommand(List.of("sh", "-c", script))
+                .setInput(ByteString.copyFromUtf8(input));
+        long process = done(RescueGuest.newBuilder().setStart(program)).getProcess();
+        return await().atMost(Duration.ofSeconds(30))
+                .until(() -> done(RescueGuest.newBuilder().setProcess(process)), RescueAnswer::getExited);
+    }
+
+    @Test
+    void aProgramGetsItsInputAndTellsItsOutputAndItsEnd() {
+        RescueAnswer ended = shell("cat; echo '\"数据\" <&>' >&2; exit 3", "in");
+        assertThat(ended.getData().toStringUtf8()).isEqualTo("in");
+        assertThat(ended.getErrors().toStringUtf8()).isEqualTo("\"数据\" <&>\n");
+        assertThat(ended.getExitCode()).isEqualTo(3);
+        assertThat(shell("cat; kill -9 $$", "").getExitCode()).isEqualTo(137);
+        assertThat(shell("head -c 600000 /dev/zero", "").getTruncated()).isTrue();
+        assertThat(ask(RescueGuest.newBuilder()
+                                .setStart(GuestProgram.newBuilder().addCommand("/absent")))
+                        .getMessage())
+                .contains("No such file")
+                .doesNotContain("internal error");
+    }
+
+    @Test
+    void aFileArrivesWholeAndANewOneIsPrivate() throws IOException {
+        byte[] bytes = new byte[600_000];
+        new Random(1).nextBytes(bytes);
+        ByteString content = ByteString.copyFrom(bytes);
+        Path file = folder.resolve("a $b");
+        GuestFilePart.Builder part = GuestFilePart.newBuilder().setPath(file.toString());
+        done(RescueGuest.newBuilder().setWrite(part.clone().setData(content.substring(0, 100))));
+        done(RescueGuest.newBuilder().setWrite(part.clone().setOffset(100).setData(content.substring(100))));
+        assertThat(file).hasBinaryContent(bytes);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+
+        ByteString first = done(RescueGuest.newBuilder().setRead(part)).getData();
+        ByteString rest = done(RescueGuest.newBuilder().setRead(part.clone().setOffset(first.size())))
+                .getData();
+        assertThat(first.concat(rest).toByteArray()).isEqualTo(bytes);
+        done(RescueGuest.newBuilder().setWrite(part));
+        assertThat(file).isEmptyFile();
+
+        part.setPath("/dev/full").setData(ByteString.copyFromUtf8("x"));
+        assertThat(ask(RescueGuest.newBuilder().setWrite(part)).getOutcome()).isEqualTo(Outcome.FAILED);
+    }
+
+    @Test
+    void aPasswordIsSetAndNoFailureRepeatsIt() throws IOException {
+        GuestPassword.Builder password =
+                GuestPassword.newBuilder().setUser("rescued").setPassword("correct horse");
+        done(RescueGuest.newBuilder().setPassword(password));
+        assertThat(Files.readString(folder.resolve("etc/shadow"))).startsWith("rescued:$");
+        CommandResult failed = ask(RescueGuest.newBuilder().setPassword(password.setUser("absent")));
+        assertThat(failed.getOutcome()).isEqualTo(Outcome.FAILED);
+        assertThat(failed.getMessage() + Files.readString(folder.resolve("log")))
+                .doesNotContain("horse");
+    }
+}
