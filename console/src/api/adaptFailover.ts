@@ -108,6 +108,7 @@ function recovery(source: Schemas["FailoverVm"]): Recovery {
   return {
     vmId: source.vm.id,
     vmName: source.vm.name,
+    answeredAfterMillis: source.answeredAfterMillis,
     vmTitle: source.vm.displayName || source.vm.name,
     state: recoveryState(source),
     reason: flatText(source.waiting),

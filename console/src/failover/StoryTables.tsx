@@ -158,6 +158,15 @@ export function PlanTable({ failover }: StoryProps) {
       render: (_: unknown, row: Recovery) => since(row.at[step]),
     })),
     {
+      title: words.t("failover.answeredAt"),
+      key: "answered",
+      align: "right",
+      className: "num",
+      hidden: failover.recoveries.every((row) => row.answeredAfterMillis === undefined),
+      render: (_, row) =>
+        since(row.answeredAfterMillis === undefined ? null : failover.detectedAt + row.answeredAfterMillis),
+    },
+    {
       title: words.t("failover.result"),
       key: "state",
       className: "wrap",

@@ -378,6 +378,7 @@ export const en = {
     placedAt: "Placed",
     startedAt: "Start",
     runningAt: "Running",
+    answeredAt: "Guest answers",
     pendingNow: "now",
   },
   proof: {

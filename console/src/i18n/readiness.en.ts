@@ -41,6 +41,8 @@ export const readinessEn = {
       "vm-backup": "VM backups",
       ceph: "Ceph disks",
       "secure-boot": "Secure Boot",
+      "guest-boot": "Boot of guests",
+      migration: "Live migration",
       encryption: "Encryption",
       passthrough: "Passthrough",
       stretch: "Sites",

@@ -41,6 +41,8 @@ export const readinessZh = {
       "vm-backup": "虚拟机备份",
       ceph: "Ceph 硬盘",
       "secure-boot": "安全启动",
+      "guest-boot": "客户机引导",
+      migration: "热迁移",
       encryption: "加密",
       passthrough: "设备直通",
       stretch: "站点",

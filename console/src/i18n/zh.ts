@@ -377,6 +377,7 @@ export const zh: Texts = {
     placedAt: "已放置",
     startedAt: "启动",
     runningAt: "运行",
+    answeredAt: "客户机应答",
     pendingNow: "现在",
   },
   proof: {

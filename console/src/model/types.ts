@@ -175,6 +175,8 @@ export interface Recovery {
   /** Kinds of the proofs that made it safe. */
   proofs: string[];
   at: Partial<Record<RecoveryStep, number>>;
+  /** From the detection until its guest agent answered. */
+  answeredAfterMillis?: number | undefined;
 }
 
 export interface Failover {

@@ -7325,7 +7325,7 @@ components:
       type: object
       required: [topic, state, cluster, host, code, text]
       properties:
-        topic: {type: string, enum: [ha, reserve, management, arbiter, stretch, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, encryption, passthrough, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience, ceph]}
+        topic: {type: string, enum: [ha, reserve, management, arbiter, stretch, backup, vm-backup, recovery-plan, replication, cpu, secure-boot, guest-boot, migration, encryption, passthrough, disk, certificate, agent, bmc, watchdog, lease, uplinks, room, clock, version, hardware, service, patience, ceph]}
         state: {$ref: '#/components/schemas/ReadinessState'}
         cluster: {$ref: '#/components/schemas/Reference'}
         host:
@@ -7558,6 +7558,7 @@ components:
         stage: {type: string, enum: [affected, isolating, isolated, placed, starting, running, waiting]}
         result: {type: string, enum: [pending, running, waiting, kept, not-restarted, superseded]}
         proofs: {type: array, items: {type: string}, description: Kinds of the proofs that made it safe}
+        answeredAfterMillis: {type: integer, format: int64, description: 'From the detection until its guest agent answered. Absent: it has not, or the leader changed meanwhile'}
         waiting: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Text'}]}
         steps:
           type: array

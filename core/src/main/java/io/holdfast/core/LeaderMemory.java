@@ -5,6 +5,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.leadership.OperationId;
 import io.holdfast.core.movement.Headway;
+import io.holdfast.core.recovery.FailoverId;
 import java.util.Collection;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
@@ -30,6 +31,7 @@ import org.pcollections.TreePSet;
  * @param inFlightUntil writes of former runs may land until this, by datastore/volume or by whole datastore
  * @param crashes when a VM's process last died, and how often in a row
  * @param readyNanos a VM that others wait for counts as ready from this instant on
+ * @param booting VMs that a failover has started, and whose guests have not answered yet. Only the timeline gains by it
  * @param missing live placements that the host's complete report does not name, and since when
  * @param dispatchDue a start slot may have become free
  * @param brakeReleasedNanos when the operator released the brake; 0: never
@@ -62,6 +64,7 @@ public record LeaderMemory(
         PSortedMap<String, Long> inFlightUntil,
         PSortedMap<VmId, Crash> crashes,
         PSortedMap<VmId, Long> readyNanos,
+        PSortedMap<VmId, Booting> booting,
         PSortedMap<VmId, Long> missing,
         boolean dispatchDue,
         long brakeReleasedNanos,
@@ -77,6 +80,8 @@ public record LeaderMemory(
         LeaseMemory leases,
         PSortedSet<String> lockedKeys,
         StandIn standIn) {
+    public record Booting(FailoverId failover, long sinceNanos) {}
+
     /** Whether a manager with an old database may give grants. */
     public enum StandIn {
         UNJUDGED,
@@ -94,6 +99,7 @@ public record LeaderMemory(
                 TreePMap.empty(),
                 TreePMap.empty(),
                 0,
+                TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),
                 TreePMap.empty(),

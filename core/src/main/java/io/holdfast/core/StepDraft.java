@@ -67,6 +67,7 @@ public final class StepDraft extends StepView {
     public PSortedMap<String, Long> inFlightUntil;
     public PSortedMap<VmId, LeaderMemory.Crash> crashes;
     public PSortedMap<VmId, Long> readyNanos;
+    public PSortedMap<VmId, LeaderMemory.Booting> booting;
     public PSortedMap<VmId, Long> missing;
     public boolean dispatchDue;
     public long brakeReleasedNanos;
@@ -117,6 +118,7 @@ public final class StepDraft extends StepView {
         inFlightUntil = state.working.inFlightUntil();
         crashes = state.working.crashes();
         readyNanos = state.working.readyNanos();
+        booting = state.working.booting();
         missing = state.working.missing();
         dispatchDue = state.working.dispatchDue();
         brakeReleasedNanos = state.working.brakeReleasedNanos();
@@ -151,6 +153,7 @@ public final class StepDraft extends StepView {
                 inFlightUntil,
                 crashes,
                 readyNanos,
+                booting,
                 missing,
                 dispatchDue,
                 brakeReleasedNanos,

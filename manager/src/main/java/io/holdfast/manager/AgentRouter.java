@@ -188,6 +188,7 @@ final class AgentRouter implements AgentListener {
         hosts.clock(id, report.getWallMillis());
         hosts.oldSecureBoot(id, report.getOldSecureBootVmsList());
         hosts.pauses(id, report);
+        hosts.libvirtUuid(id, report.getHardware().getLibvirtUuid());
         List<HostDevice> told = devices.of(id, report);
         hosts.switches().reported(id, report);
         hosts.unsavedTpms(id, report.getUnsavedTpmsMap());

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
+import io.holdfast.protocol.agent.BootWaits;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.GuestFacts;
 import io.holdfast.protocol.agent.GuestMemory;
+import io.holdfast.protocol.agent.HostHardware;
+import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.Usage;
 import io.holdfast.protocol.agent.UsageSample;
 import java.nio.file.Path;
@@ -60,6 +63,61 @@ class RunningVmTest {
         String task = "/tasks/" + begun.body().path("taskId").asText();
         until(() -> manager.get(task).body().hasNonNull("endedAt"));
         return manager.get(task).body();
+    }
+
+    @Test
+    void theCheckNamesAGuestThatWaitsAtItsBootAndHostsThatLibvirtTakesForOne() {
+        String id = web().path("id").asText();
+        BootWaits slow = BootWaits.newBuilder()
+                .setMenuSeconds(30)
+                .setNetworkSeconds(120)
+                .setNetworkUnit("networking")
+                .build();
+        for (BootWaits waits : List.of(
+                slow,
+                BootWaits.newBuilder().setMenuSeconds(5).setNetworkSeconds(3).build())) {
+            boolean named = waits.equals(slow);
+            for (String host : List.of("host1", "host3")) {
+                HostHardware board = HostHardware.newBuilder()
+                        .setLibvirtUuid(named ? "same" : host)
+                        .build();
+                cluster.host(host).hardware =
+                        Report.newBuilder().setHardware(board).build();
+            }
+            GuestFacts guest = GuestFacts.newBuilder().setBootWaits(waits).build();
+            agents.sample(
+                    cluster.host(cluster.hostOf("web")),
+                    UsageSample.newBuilder()
+                            .putVms(id, Usage.getDefaultInstance())
+                            .putGuests(id, guest)
+                            .build());
+            for (String words : List.of("web (30 s)", "web (120 s, networking)", "between them: host1, host3")) {
+                until(() -> manager.get("/readiness").body().toString().contains(words) == named);
+            }
+        }
+        assertThat(manager.get("/readiness").body().toString()).doesNotContain("guest-boot");
+    }
+
+    @Test
+    void aFailoverTellsWhenTheGuestAnswered() {
+        cluster.host(cluster.hostOf("web")).powerOff();
+        until(() -> manager.get("/failovers")
+                .body()
+                .at("/items/0/vms/0/result")
+                .asText()
+                .equals("running"));
+        assertThat(manager.get("/failovers").body().at("/items/0/vms/0").has("answeredAfterMillis"))
+                .isFalse();
+        agents.advance(Duration.ofSeconds(40));
+        cluster.guestsAnswer();
+        until(() -> manager.get("/failovers")
+                        .body()
+                        .at("/items/0/vms/0/answeredAfterMillis")
+                        .asLong()
+                >= 40_000);
+        agents.advance(Duration.ofSeconds(5));
+        assertThat(manager.get("/failovers").body().at("/items/0/timeline").findValuesAsText("code"))
+                .containsOnlyOnce("vm-guest-answers");
     }
 
     @Test

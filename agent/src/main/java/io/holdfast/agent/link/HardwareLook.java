@@ -1,6 +1,7 @@
 package io.holdfast.agent.link;
 
 import io.holdfast.agent.rule.MemoryErrors;
+import io.holdfast.agent.system.Machine;
 import io.holdfast.protocol.agent.BondPause;
 import io.holdfast.protocol.agent.HostHardware;
 import io.holdfast.protocol.agent.Report;
@@ -67,7 +68,8 @@ public final class HardwareLook {
 
     private void read() {
         HostHardware.Builder now = seen.toBuilder();
-        for (Part part : List.<Part>of(this::addresses, this::memoryErrors, this::hugePages, this::bonds)) {
+        for (Part part : List.<Part>of(
+                this::addresses, this::memoryErrors, this::hugePages, this::bonds, HardwareLook::libvirtUuid)) {
             try {
                 part.addTo(now);
             } catch (IOException | RuntimeException e) {
@@ -77,6 +79,10 @@ public final class HardwareLook {
         seen = now.build();
         readNanos = nanos.getAsLong();
         reading.set(false);
+    }
+
+    private static void libvirtUuid(HostHardware.Builder hardware) throws IOException {
+        hardware.setLibvirtUuid(Machine.read().libvirtUuid(Path.of("/etc/libvirt/libvirtd.conf")));
     }
 
     private interface Part {

@@ -18,6 +18,16 @@ class MachineTest {
     }
 
     @Test
+    void libvirtGoesByTheUuidInItsSettings(@TempDir Path settings) throws IOException {
+        Machine board = new Machine("00020003-0004-0005-0006-000700080009");
+        Path file = settings.resolve("libvirtd.conf");
+        Files.writeString(file, "#host_uuid = \"00000000-0000-0000-0000-000000000000\"\n");
+        assertThat(board.libvirtUuid(file)).isEqualTo("00020003000400050006000700080009");
+        Files.writeString(file, "host_uuid = \"11111111-1111-4111-8111-11111111111A\"\n");
+        assertThat(board.libvirtUuid(file)).isEqualTo("1111111111114111811111111111111a");
+    }
+
+    @Test
     void firmwareWithoutANumberIsNoIdentity() throws IOException {
         Path real = file("real", "4C4C4544-0042-3510-8053-B7C04F4D3432\n");
         Path zeros = file("zeros", "00000000-0000-0000-0000-000000000000\n");

@@ -126,6 +126,9 @@ public final class FailoverStory {
             String at = String.format(Locale.ROOT, "%.2f", step.afterMillis() / 1000.0);
             steps.add(session.words().code(step.stage()) + " " + at);
         }
+        vm.answeredAfterMillis()
+                .ifPresent(millis -> steps.add(
+                        session.words().of("story.answers", String.format(Locale.ROOT, "%.2f", millis / 1000.0))));
         return String.join(" → ", steps);
     }
 

@@ -16,6 +16,8 @@ public enum Topic {
     REPLICATION,
     CPU,
     SECURE_BOOT,
+    GUEST_BOOT,
+    MIGRATION,
     ENCRYPTION,
     PASSTHROUGH,
     // Of the manager or of a host

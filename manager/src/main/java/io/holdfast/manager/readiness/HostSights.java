@@ -1,10 +1,16 @@
 package io.holdfast.manager.readiness;
 
+import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.DiskSpace;
+import io.holdfast.core.readiness.Finding;
+import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Pause;
+import io.holdfast.core.readiness.Topic;
 import io.holdfast.manager.network.SwitchSights;
 import io.holdfast.protocol.agent.BondPause;
 import io.holdfast.protocol.agent.LeaseStatus;
@@ -15,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -30,6 +37,7 @@ public final class HostSights {
     private final Map<HostId, Set<VmId>> oldSecureBoot = new ConcurrentHashMap<>();
     private final Map<HostId, List<BondPause>> bonds = new ConcurrentHashMap<>();
     private final Map<HostId, Map<String, Long>> pathPauses = new ConcurrentHashMap<>();
+    private final Map<HostId, String> libvirtUuids = new ConcurrentHashMap<>();
     private final SwitchSights switches = new SwitchSights();
     private final LongSupplier wallMillis;
 
@@ -97,6 +105,25 @@ public final class HostSights {
 
     Set<VmId> oldSecureBoot(HostId host) {
         return oldSecureBoot.getOrDefault(host, Set.of());
+    }
+
+    public void libvirtUuid(HostId host, String uuid) {
+        keep(libvirtUuids, host, uuid);
+    }
+
+    /** A line for each group of hosts between which libvirt would refuse to migrate. */
+    List<Check> checkUuids(State state) {
+        Map<String, List<String>> names = new TreeMap<>();
+        for (Host host : state.hosts().values()) {
+            if (libvirtUuids.get(host.id()) instanceof String uuid && !uuid.isEmpty()) {
+                names.computeIfAbsent(uuid, _ -> new ArrayList<>()).add(host.name());
+            }
+        }
+        return names.values().stream()
+                .filter(alike -> alike.size() > 1)
+                .map(alike -> List.of(alike.stream().sorted().collect(Collectors.joining(", "))))
+                .map(alike -> new Check(Topic.MIGRATION, null, Mark.WARNING, Finding.SAME_HOST_UUID, alike))
+                .toList();
     }
 
     /** Notes how long its bonds and its paths to SANs need to get over a fault. */

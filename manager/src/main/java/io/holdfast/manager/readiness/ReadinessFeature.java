@@ -17,6 +17,8 @@ public final class ReadinessFeature {
             PerformanceHistory performance,
             Supplier<Set<VmId>> beingBackedUp,
             Path state) {
+        readiness.judgeBy(cluster -> BootCheck.of(cluster, frame.views().vms().samples()));
+        readiness.judgeBy(readiness.hosts()::checkUuids);
         OwnFiles files = new OwnFiles(state);
         frame.alarms().add(() -> files.alarms(frame.wallMillis()));
         frame.alarms().add(readiness::alarms);

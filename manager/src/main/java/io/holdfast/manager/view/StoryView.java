@@ -80,7 +80,7 @@ public final class StoryView {
                         .toList())
                 .plan(plan)
                 .vms(failover.vms().stream()
-                        .map(outcome -> outcome(state, failover, outcome))
+                        .map(outcome -> outcome(state, failover, outcome, lines))
                         .toList())
                 .services(services(state, failover, lines))
                 .timeline(lines.reversed().stream().map(StoryView::event).toList())
@@ -228,7 +228,7 @@ public final class StoryView {
         };
     }
 
-    private Api.FailoverVm outcome(State state, Failover failover, VmOutcome outcome) {
+    private Api.FailoverVm outcome(State state, Failover failover, VmOutcome outcome, List<TimelineRecord> lines) {
         Steps steps = new Steps(failover.suspectedWallMillis());
         steps.add("affected", failover.openedWallMillis());
         steps.add("isolated", outcome.provenWallMillis());
@@ -250,6 +250,13 @@ public final class StoryView {
                         .sorted()
                         .toList())
                 .waiting(why == null ? null : Texts.of(why, outcome.whyArguments()))
+                .answeredAfterMillis(lines.stream()
+                        .map(TimelineRecord::entry)
+                        .filter(line -> line.message() == Message.VM_GUEST_ANSWERS
+                                && outcome.vm().equals(line.vm()))
+                        .map(line -> Math.max(0, line.wallMillis() - failover.suspectedWallMillis()))
+                        .findFirst()
+                        .orElse(null))
                 .steps(steps.items);
     }
 

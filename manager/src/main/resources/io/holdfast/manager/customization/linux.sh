@@ -97,7 +97,9 @@ by_ifupdown() {
     printf 'auto lo\niface lo inet loopback\n'
     for mac in $macs; do
       adapter=$(adapter_of "$mac")
-      printf '\nauto %s\n' "$adapter"
+      # The boot waits for an adapter with "auto". BusyBox knows no other kind.
+      if [ "$mac" != "${macs%% *}" ] && [ -e /lib/udev/ifupdown-hotplug ]; then kind=allow-hotplug; else kind=auto; fi
+      printf '\n%s %s\n' "$kind" "$adapter"
       if is_static "$mac"; then
         printf 'iface %s %s static\n  address %s\n  netmask %s\n' "$adapter" "$family" "${address%/*}" "$(netmask)"
         [ -z "$gateway" ] || echo "  gateway $gateway"
@@ -146,13 +148,35 @@ by_network_manager() {
   done
 }
 
+# NetworkManager lets the boot go on only when every adapter has an address, or has given up.
+await_one_connection() {
+  units=/etc/systemd/system/NetworkManager-wait-online.service.d
+  if [ "$macs" != "${macs%% *}" ] && enabled NetworkManager-wait-online; then
+    mkdir -p "$units"
+    printf '[Service]\nExecStart=\nExecStart=/usr/bin/nm-online -q\n' >"$units/holdfast.conf"
+  fi
+}
+
+# Each failover would wait as long as the menu. One second still lets a person press a key.
+shorten_menu() {
+  for file in /etc/default/grub /etc/default/grub.d/*.cfg /boot/grub/grub.cfg /boot/grub2/grub.cfg; do
+    long='^([[:space:]]*(set timeout|GRUB_TIMEOUT)=)"?(-1|[2-9]|[1-9][0-9]+)"?[[:space:]]*$'
+    grep -qsE "$long" "$file" || continue
+    mkdir -p "$former${file%/*}"
+    [ -e "$former$file" ] || cp -p "$file" "$former$file"
+    sed -i -E "s/$long/\\11/" "$(readlink -f "$file")" || true
+  done
+}
+
 by_networkd() {
   # Of all files that match an adapter, only the first by name counts.
   mkdir -p /etc/systemd/network
   for mac in $macs; do
     adapter=$(adapter_of "$mac")
     {
-      printf '[Match]\nName=%s\n\n[Network]\n' "$adapter"
+      printf '[Match]\nName=%s\n\n' "$adapter"
+      [ "$mac" = "${macs%% *}" ] || printf '[Link]\nRequiredForOnline=no\n\n'
+      echo '[Network]'
       if is_static "$mac"; then
         echo "Address=$address"
         [ -z "$gateway" ] || echo "Gateway=$gateway"
@@ -255,6 +279,8 @@ if [ -n "$macs" ]; then
   await_address
 fi
 trap - EXIT
+await_one_connection
+shorten_menu
 renew_keys
 sync
 touch "$own/done-$vm"

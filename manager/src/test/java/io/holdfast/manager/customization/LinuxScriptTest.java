@@ -85,7 +85,16 @@ class LinuxScriptTest {
         String before = "auto eth0\niface eth0 inet static\n  address 192.0.2.1\n  netmask 255.255.255.0\n";
         Files.writeString(root.resolve("etc/network/interfaces"), before);
 
+        Files.createDirectories(root.resolve("boot/grub"));
+        Files.createDirectories(root.resolve("etc/default"));
+        Path menu =
+                Files.writeString(root.resolve("boot/grub/grub.cfg"), "  set timeout=30\nset timeout=0\nsleep 30\n");
+        Path settings = Files.writeString(root.resolve("etc/default/grub"), "GRUB_TIMEOUT=\"-1\"\n");
+
         String said = run("customize web7; customize again");
+
+        assertThat(menu).hasContent("  set timeout=1\nset timeout=0\nsleep 30");
+        assertThat(settings).hasContent("GRUB_TIMEOUT=1");
 
         assertThat(said)
                 .as(Files.readString(root.resolve("var/log/holdfast-customization.log")))

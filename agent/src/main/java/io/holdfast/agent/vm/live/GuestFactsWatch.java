@@ -25,7 +25,12 @@ public final class GuestFactsWatch implements Runnable {
     private static final Duration WITH_ADDRESS = Duration.ofMinutes(5);
     private static final int ANSWER_SECONDS = 2;
 
-    private record Known(long run, GuestFacts facts, long dueNanos) {}
+    /** In this time a boot has ended, and until then its waits are read with each question. */
+    private static final Duration BOOT = Duration.ofMinutes(7);
+    /** Each reading is a line in the guest's own log. */
+    private static final Duration BOOT_WAITS_AGAIN = Duration.ofHours(1);
+
+    private record Known(long run, GuestFacts facts, long dueNanos, long firstNanos, long bootDueNanos) {}
 
     private final LocalRuns runs;
     private final Hypervisor hypervisor;
@@ -61,8 +66,14 @@ public final class GuestFactsWatch implements Runnable {
             boolean steady = run.phase() == LocalRun.Phase.RUNNING && run.transfer() == LocalRun.Transfer.NONE;
             if (steady && (known == null || nowNanos - known.dueNanos() >= 0) && answers.test(run)) {
                 GuestFacts facts = ask(run, known == null ? GuestFacts.getDefaultInstance() : known.facts());
+                long first = known == null ? nowNanos : known.firstNanos();
+                long bootDue = known == null ? nowNanos : known.bootDueNanos();
+                if (nowNanos - bootDue >= 0) {
+                    facts = withBootWaits(run, facts);
+                    bootDue = nowNanos + (nowNanos - first < BOOT.toNanos() ? 0 : BOOT_WAITS_AGAIN.toNanos());
+                }
                 Duration pause = facts.getAddressesCount() == 0 ? WITHOUT_ADDRESS : WITH_ADDRESS;
-                byVm.put(run.vmId(), new Known(run.run(), facts, nowNanos + pause.toNanos()));
+                byVm.put(run.vmId(), new Known(run.run(), facts, nowNanos + pause.toNanos(), first, bootDue));
             }
         }
     }
@@ -70,11 +81,31 @@ public final class GuestFactsWatch implements Runnable {
     private GuestFacts ask(LocalRun run, GuestFacts before) {
         try {
             GuestFacts facts = GuestAnswers.ask(hypervisor, run.uuid()).orElse(null);
-            return facts == null ? before : withFileSystem(run, facts);
+            return facts == null
+                    ? before
+                    : withFileSystem(run, facts).toBuilder()
+                            .setBootWaits(before.getBootWaits())
+                            .build();
         } catch (Hypervisor.Failure | RuntimeException e) {
             LOG.debug("the guest of VM {} can't be asked now", run.name(), e);
             return before;
         }
+    }
+
+    private GuestFacts withBootWaits(LocalRun run, GuestFacts facts) {
+        if (facts.getSystem().contains("Windows")) {
+            return facts;
+        }
+        try {
+            return facts.toBuilder()
+                    .setBootWaits(GuestBoot.ask(new GuestAgent(hypervisor, run.uuid())))
+                    .build();
+        } catch (Hypervisor.Failure e) {
+            LOG.debug("the guest of VM {} doesn't tell of its boot: {}", run.name(), e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return facts;
     }
 
     private GuestFacts withFileSystem(LocalRun run, GuestFacts facts) throws Hypervisor.Failure {

@@ -1,6 +1,7 @@
 package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.About;
+import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.LeaseView;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.health.Evidence;
@@ -184,6 +185,7 @@ public final class FailoverStory {
         if (failover != null && outcomeOf(failover, of.vm()) instanceof VmOutcome outcome) {
             cause = RestartLine.cause(failover, turn.name(outcome.fromHost()));
             downMillis = turn.wall() - RestartLine.downSince(failover);
+            turn.booting = turn.booting.plus(of.vm(), new LeaderMemory.Booting(failover.id(), turn.nanos()));
         } else if (reset != null && of.leaving()) {
             cause = Message.WHY_HUNG.asArgument();
             downMillis = turn.now.millisSince(reset);

@@ -2,6 +2,7 @@ package io.holdfast.core.decision.recovery;
 
 import io.holdfast.core.About;
 import io.holdfast.core.Alarm;
+import io.holdfast.core.LeaderMemory;
 import io.holdfast.core.RunKey;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.DeviceStock;
@@ -15,6 +16,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Failover;
 import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.RestartLine;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.VmOutcome;
 import io.holdfast.core.text.Message;
@@ -32,6 +34,9 @@ import org.pcollections.TreePVector;
 public final class GuestHeartbeats {
     private static final int RESETS = 3;
     private static final long RESET_WINDOW_NANOS = 3_600_000_000_000L;
+
+    /** A guest agent that answers later than this was installed or started by hand. */
+    private static final long MAX_BOOT_MILLIS = 3_600_000;
 
     private GuestHeartbeats() {}
 
@@ -109,6 +114,7 @@ public final class GuestHeartbeats {
         VmId id = placement.vm();
         if (status.heartbeat().answered()) {
             ready(turn, id, HaSettings.NextWhen.GUEST_HEARTBEAT);
+            tellFirstAnswer(turn, placement);
         }
         long silentMillis =
                 status.state() == VmState.RUNNING ? status.heartbeat().silentMillis() : 0;
@@ -116,6 +122,18 @@ public final class GuestHeartbeats {
             silent(turn, placement, silentMillis);
         } else if (turn.hung.contains(id)) {
             well(turn, id);
+        }
+    }
+
+    /** Adds the guest's own boot to the story of its failover. Nothing is decided by it. */
+    private static void tellFirstAnswer(StepDraft turn, Placement placement) {
+        if (turn.booting.get(placement.vm()) instanceof LeaderMemory.Booting booting) {
+            turn.booting = turn.booting.minus(placement.vm());
+            long millis = turn.now.millisSince(booting.sinceNanos());
+            if (millis <= MAX_BOOT_MILLIS) {
+                About about = About.of(placement.host(), placement.vm()).in(booting.failover());
+                turn.tell(Message.VM_GUEST_ANSWERS, about, turn.name(placement.vm()), RestartLine.duration(millis));
+            }
         }
     }
 
@@ -202,6 +220,7 @@ public final class GuestHeartbeats {
 
     /** The run has ended: nobody waits for its guest, and it hangs no longer. */
     static void ended(StepDraft turn, VmId vm) {
+        turn.booting = turn.booting.minus(vm);
         if (turn.readyNanos.containsKey(vm)) {
             turn.readyNanos = turn.readyNanos.minus(vm);
             turn.dispatchDue = true;
