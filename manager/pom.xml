@@ -22,6 +22,8 @@
     <syslog.version>1.0.1</syslog.version>
     <webauthn.version>0.32.0.RELEASE</webauthn.version>
     <compress.version>1.28.0</compress.version>
+    <xz.version>1.12</xz.version>
+    <zstd.version>1.5.7-9</zstd.version>
     <unboundid.version>7.0.6</unboundid.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -50,6 +52,8 @@
     <dependency><groupId>com.webauthn4j</groupId><artifactId>webauthn4j-core</artifactId><version>${webauthn.version}</version></dependency>
     <dependency><groupId>com.unboundid</groupId><artifactId>unboundid-ldapsdk</artifactId><version>${unboundid.version}</version></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${compress.version}</version></dependency>
+    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId><version>${xz.version}</version></dependency>
+    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -74,6 +74,8 @@ export const vmPageEn = {
     template: "Make template",
     export: "Export as OVA",
     exportAsk: "Export {{name}} as an OVA?",
+    exportLacks:
+      "The keys in the TPM, UEFI variables, snapshots, ISOs, schedules and rules stay behind. Other platforms see SATA disks and e1000e adapters.",
     exportMeans: "Keep the VM off until the download has ended: a start breaks it off. The audit records each export.",
     rename: "Rename",
     delete: "Delete",
@@ -307,6 +309,7 @@ export const vmPageZh: typeof vmPageEn = {
     template: "创建模板",
     export: "导出为 OVA",
     exportAsk: "将 {{name}} 导出为 OVA？",
+    exportLacks: "TPM 中的密钥、UEFI 变量、快照、ISO、计划和规则不会导出。其他平台看到的是 SATA 磁盘和 e1000e 网卡。",
     exportMeans: "下载结束前请保持虚拟机关机，启动会使下载中断。每次导出都会记入审计日志。",
     rename: "重命名",
     delete: "删除",

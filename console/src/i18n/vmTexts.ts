@@ -15,7 +15,12 @@ export const vmEn = {
     choose: "Choose files",
     chosen: "{{number}} files",
     fileHint:
-      "Choose an OVA, an OVF or a VMX with all its files, or a disk: VMDK, VHDX, VHD, VDI, QCOW2 or raw. Keep this page open during the import.",
+      "Choose an OVA, an XVA or a backup of Proxmox; an OVF, a VMX or a configuration of Proxmox or libvirt with all its disks; the folder of a Hyper-V export; or a disk. Keep this page open during the import.",
+    chooseFolder: "Choose a folder",
+    devices: "Devices",
+    windows: "The guest is Windows",
+    plainOnly:
+      "{{file}} would lie on the storage in plain text while it is unpacked. Convert it to one file first, or encrypt the VM after the import.",
     size: "Size",
     whichVm: "Virtual machine",
     whichVmHint: "The file holds {{number}}. Import one after the other.",
@@ -157,7 +162,12 @@ export const vmZh: typeof vmEn = {
     vsphere: "vCenter 或 ESXi",
     choose: "选择文件",
     chosen: "{{number}} 个文件",
-    fileHint: "请选择 OVA，或 OVF、VMX 及其全部文件，或 VMDK、VHDX、VHD、VDI、QCOW2、raw 磁盘。导入期间请勿离开本页。",
+    fileHint:
+      "请选择 OVA、XVA 或 Proxmox 备份；OVF、VMX、Proxmox 或 libvirt 的配置文件及其全部磁盘；Hyper-V 的导出文件夹；或单块磁盘。导入期间请勿离开本页。",
+    chooseFolder: "选取整个文件夹",
+    devices: "设备",
+    windows: "客户机为 Windows",
+    plainOnly: "{{file}} 在解包期间会以明文存放在存储上。请先将其转换为单个文件，或在导入后再加密虚拟机。",
     size: "规格",
     whichVm: "虚拟机",
     whichVmHint: "该文件包含 {{number}} 台虚拟机，请逐台导入。",

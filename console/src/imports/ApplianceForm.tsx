@@ -9,7 +9,7 @@ import type { ApplianceVm } from "./appliance";
 import { TargetForm } from "./TargetForm";
 import type { Wanted } from "./takeVm";
 
-type Machine = Pick<Wanted, "firmware" | "cpuCores" | "keepMacs"> & { memoryGib: number; network?: string };
+type Machine = Pick<Wanted, "firmware" | "cpuCores" | "keepMacs" | "windows"> & { memoryGib: number; network?: string };
 
 interface Props {
   source: ApplianceVm;
@@ -27,6 +27,9 @@ export function ApplianceForm({ source, isBusy, onImport }: Props) {
     (disk, index) => `${index + 1}. ${disk.file || words.t("imports.emptyDisk")}, ${formats.bytes(disk.sizeBytes)}`,
   );
   const notes = new Set(source.notes.map((note) => formats.text(note.text)));
+  const { machine, diskBus, nicModel, tpm } = source.hardware;
+  const devices = [machine, diskBus, nicModel, tpm && "TPM"].filter(Boolean).join(", ");
+  if (source.refusal) return <Alert type="error" showIcon message={formats.text(source.refusal.text)} />;
   return (
     <TargetForm<Machine>
       source={{ name: source.name, networks: source.cards.map((card) => card.network) }}
@@ -77,6 +80,10 @@ export function ApplianceForm({ source, isBusy, onImport }: Props) {
       <Form.Item name="firmware" label={words.t("newVm.firmware")} initialValue={source.hardware.firmware}>
         <Select options={source.hardware.machine === "virt" ? armFirmwares : firmwares} />
       </Form.Item>
+      <Form.Item name="windows" valuePropName="checked" initialValue={source.hardware.windows}>
+        <Checkbox>{words.t("imports.windows")}</Checkbox>
+      </Form.Item>
+      {devices ? <Form.Item label={words.t("imports.devices")}>{devices}</Form.Item> : null}
       {disks.length > 0 ? <Form.Item label={words.t("imports.disks")}>{lines(disks)}</Form.Item> : null}
       {notes.size > 0 ? (
         <Form.Item>

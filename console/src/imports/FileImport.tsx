@@ -7,7 +7,7 @@ import { ApplianceForm } from "./ApplianceForm";
 import { type ApplianceVm, readAppliance } from "./appliance";
 import { takeVm, type Wanted } from "./takeVm";
 
-/** Imports the VMs of an OVA, an OVF or a VMX, or a disk, from this computer. */
+/** Imports the VMs of another platform's files, or a disk, from this computer. */
 export function FileImport() {
   const words = useWords();
   const cluster = useDirectories().data?.[0]?.cluster.id;
@@ -29,28 +29,33 @@ export function FileImport() {
   });
   const source = vms[index];
   const problem = read.error ?? (work.error?.name === "AbortError" ? null : work.error);
+  const chooser = {
+    showUploadList: false,
+    disabled: work.isPending,
+    beforeUpload: (file: File, all: File[]) => {
+      if (file === all[0]) {
+        work.reset();
+        setIndex(0);
+        read.mutate({ files: all });
+      }
+      return Upload.LIST_IGNORE;
+    },
+  };
   return (
     <Flex vertical gap="middle">
       {words.t("imports.fileHint")}
-      <Upload
-        multiple
-        showUploadList={false}
-        disabled={work.isPending}
-        beforeUpload={(file, all) => {
-          if (file === all[0]) {
-            work.reset();
-            setIndex(0);
-            read.mutate({ files: all });
-          }
-          return Upload.LIST_IGNORE;
-        }}
-      >
-        <Button disabled={work.isPending} loading={read.isPending}>
-          {files.length > 1
-            ? words.t("imports.chosen", { number: files.length })
-            : (files[0]?.name ?? words.t("imports.choose"))}
-        </Button>
-      </Upload>
+      <Flex gap="middle">
+        <Upload multiple {...chooser}>
+          <Button disabled={work.isPending} loading={read.isPending}>
+            {files.length > 1
+              ? words.t("imports.chosen", { number: files.length })
+              : (files[0]?.name ?? words.t("imports.choose"))}
+          </Button>
+        </Upload>
+        <Upload directory {...chooser}>
+          <Button disabled={work.isPending}>{words.t("imports.chooseFolder")}</Button>
+        </Upload>
+      </Flex>
       {problem ? <Alert type="error" showIcon message={problem.message} /> : null}
       {work.isSuccess ? (
         <Alert

@@ -36,3 +36,15 @@ it("the pieces of a disk are joined in their order", async () => {
   ];
   expect(await contentOf(files, { file: "disk", sizeBytes: 1, pieces, query: "" }).text()).toBe("onetwo");
 });
+
+it("a file of a chosen folder is named by its path in that folder", async () => {
+  const post = vi.spyOn(client, "POST").mockResolvedValueOnce(answer([]));
+  const path = "Virtual Hard Disks/web.vhdx";
+  const file = Object.assign(new File(["disk"], "web.vhdx"), { webkitRelativePath: `web/${path}` });
+
+  await readAppliance([file]);
+
+  expect(post.mock.lastCall).toMatchObject(["/imports/files/preview", { body: { files: [path] } }]);
+  const pieces = [{ file: path, offset: 0, length: 4 }];
+  expect(contentOf([file], { file: path, sizeBytes: 1, pieces, query: "" }).size).toBe(4);
+});

@@ -2,8 +2,11 @@ import { client, type Schemas, unwrap } from "../api/client";
 
 export type ApplianceVm = Schemas["ApplianceVm"];
 
+/** As seen from the chosen folder. */
+const pathOf = (file: File) => file.webkitRelativePath?.replace(/^[^/]*\//, "") || file.name;
+
 /** macOS writes an accent as a character of its own. */
-const find = (files: File[], name: string) => files.find((file) => file.name.normalize() === name.normalize());
+const find = (files: File[], name: string) => files.find((file) => pathOf(file).normalize() === name.normalize());
 
 async function base64(content: Blob): Promise<string> {
   return btoa(Array.from(new Uint8Array(await content.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(""));
@@ -19,11 +22,11 @@ async function part(files: File[], { file, offset, length }: Schemas["FileStretc
 /** The manager reads the files, by asking for one stretch after the other. Their disks stay here. */
 export async function readAppliance(
   files: File[],
-  choice: { cluster?: string; size?: string } = {},
+  choice: { cluster?: string; datastore?: string; size?: string; diskOnly?: boolean } = {},
 ): Promise<Schemas["Appliance"]> {
   let parts: Schemas["FilePart"][] = [];
   for (;;) {
-    const body = { ...choice, files: files.map((file) => file.name), parts };
+    const body = { ...choice, files: files.map(pathOf), parts };
     const answer = unwrap("appliance", await client.POST("/imports/files/preview", { body }));
     if (answer.wanted.length === 0) return answer;
     parts = parts.concat(await Promise.all(answer.wanted.map((stretch) => part(files, stretch))));

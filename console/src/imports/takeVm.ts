@@ -1,5 +1,6 @@
 import { client, type Schemas, unwrap } from "../api/client";
 import { nameProblem } from "../common/names";
+import { i18next } from "../i18n";
 import { send } from "../storage/upload";
 import { discard } from "../storage/volumes";
 import { type ApplianceVm, contentOf } from "./appliance";
@@ -11,24 +12,38 @@ export interface Wanted extends Target {
   memoryBytes: number;
   firmware: NonNullable<Schemas["NewHardware"]["firmware"]>;
   keepMacs?: boolean;
+  windows?: boolean;
 }
 
 function newVm(source: ApplianceVm, wanted: Wanted) {
   const { cluster, datastore, cpuCores, memoryBytes, firmware } = wanted;
   const name = wanted.name.trim();
-  const { tpm, ...hardware } = source.hardware;
+  const { tpm, timeZone, ...hardware } = source.hardware;
+  const { name: ownName, cluster: clusterOfFolder, folder, slots, ...settings } = source.settings ?? {};
+  const needsQ35 = hardware.machine === "pc" && firmware === "secure-boot";
+  const keepsName = ownName && ownName !== name && name === source.name;
   return {
-    ...(nameProblem(name) ? { displayName: name } : { name }),
+    ...settings,
+    ...(folder && clusterOfFolder === cluster ? { folder } : {}),
+    ...(slots && !needsQ35 ? { slots } : {}),
+    ...(keepsName ? { name: ownName, displayName: name } : nameProblem(name) ? { displayName: name } : { name }),
     cluster,
     cpuCores,
     memoryBytes,
     ...(wanted.encrypted ? { encrypted: true } : {}),
     disks: source.disks.map(({ sizeBytes }): Schemas["NewDisk"] => ({ datastore, sizeBytes })),
     nics: wanted.networks.map((network, slot) => {
-      const mac = source.cards[slot]?.mac;
-      return wanted.keepMacs && mac ? { network, mac } : { network };
+      const { mac, connected } = source.cards[slot] ?? {};
+      return { network, ...(wanted.keepMacs && mac ? { mac } : {}), ...(connected === false ? { connected } : {}) };
     }),
-    hardware: { ...hardware, firmware, ...(tpm && firmware !== "bios" ? { tpm } : {}) },
+    hardware: {
+      ...hardware,
+      firmware,
+      ...(wanted.windows === undefined ? {} : { windows: wanted.windows }),
+      ...(timeZone && wanted.windows !== false ? { timeZone } : {}),
+      ...(needsQ35 ? { machine: "q35" as const } : {}),
+      ...(tpm && firmware !== "bios" ? { tpm } : {}),
+    },
   };
 }
 
@@ -41,7 +56,9 @@ export async function takeVm(
 ): Promise<void> {
   const { cluster, datastore, installDrivers, virtioWin } = wanted;
   const vm = newVm(source, wanted);
-  // Both refuse before the upload, which can take hours.
+  // All these refuse before the upload, which can take hours.
+  const packed = source.disks.find((disk) => disk.plainOnly);
+  if (wanted.encrypted && packed) throw new Error(i18next.t("imports.plainOnly", { file: packed.file }));
   if (installDrivers)
     unwrap("drivers", await client.POST("/imports/drivers/preview", { body: { cluster, datastore, virtioWin } }));
   const { name, volumes } = unwrap("vm", await client.POST("/vms/preview", { body: vm }));

@@ -31,7 +31,7 @@ export function UploadImage({ datastore }: { datastore?: string }) {
       <input
         ref={input}
         type="file"
-        accept=".iso,.qcow2,.img,.raw"
+        accept=".iso,.qcow2,.img,.raw,.vmdk,.vhdx,.vhd,.vdi,.gz,.xz,.bz2,.zst,.tar"
         hidden
         data-testid="image-file"
         onChange={(event) => {

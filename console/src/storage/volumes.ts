@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useMay } from "../access/identity";
 import { client, type Schemas, unwrap } from "../api/client";
+import { contentOf, readAppliance } from "../imports/appliance";
 import { send } from "./upload";
 
 export type Volume = Schemas["Volume"];
@@ -81,10 +82,16 @@ export async function uploadImage(
   datastore: string,
   onProgress: (share: number) => void,
 ): Promise<void> {
-  const body = { datastore, displayName, sizeBytes: file.size, image: true, upload: true };
+  // The manager refuses what is no whole disk before a byte of it is sent.
+  const disk = (await readAppliance([file], { datastore, diskOnly: true })).vms[0]?.disks[0];
+  const [content, query] =
+    disk && !checksum
+      ? [contentOf([file], disk), disk.query]
+      : [file, `${new URLSearchParams({ checksum: checksum ?? "" })}`];
+  const body = { datastore, displayName, sizeBytes: content.size, image: true, upload: true };
   const begun = unwrap("volume", await client.POST("/volumes", { body }));
   try {
-    await send(begun.id, checksum ? `${new URLSearchParams({ checksum })}` : "", file, { onProgress });
+    await send(begun.id, query, content, { onProgress });
   } catch (problem) {
     await discard(begun.id);
     throw problem;

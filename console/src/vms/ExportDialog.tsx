@@ -24,6 +24,7 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
       onCancel={onClose}
     >
       <p>{t("vmAction.exportMeans")}</p>
+      <p style={{ marginTop: 12 }}>{t("vmAction.exportLacks")}</p>
       {vm.encryption ? (
         <Checkbox style={{ marginTop: 12 }} checked={decrypts} onChange={({ target }) => setDecrypts(target.checked)}>
           {t("encryption.decrypt")}

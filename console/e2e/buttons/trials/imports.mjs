@@ -44,7 +44,7 @@ function exportedFiles() {
 
 function cutOffDisk(folder) {
   const half = join(folder, "half.qcow2");
-  writeFileSync(join(folder, "whole.raw"), Buffer.alloc(1 << 20, 7));
+  writeFileSync(join(folder, "whole.raw"), bootable(Buffer.alloc(1 << 20, 7)));
   execFileSync("qemu-img", ["convert", "-O", "qcow2", join(folder, "whole.raw"), half]);
   truncateSync(half, 600_000);
   return half;

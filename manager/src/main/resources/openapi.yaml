@@ -1479,10 +1479,12 @@ paths:
       x-role: operator
       x-scope: cluster
       summary: Send what a volume is to hold, once
-      description: The body is the file itself; Content-Length is needed. When it breaks off without `offset`, nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused. A file that is packed with gzip, xz, bzip2 or zstd is unpacked. A body whose Content-Encoding is `holdfast-sparse` leaves the zeros out, and gives the file's length in the header Decoded-Length. It consists of pieces of at most 65536 bytes. Each begins with a big-endian 32-bit number n, which is followed by n bytes, or stands for -n zeros if it is negative.
+      description: The body is the file itself; Content-Length is needed. When it breaks off without `offset`, nothing is left on the datastore, and it can be sent again. A disk that is cut off, or needs another file, is refused, and so is a file that is no disk. A file that is packed with gzip, xz, bzip2 or zstd is unpacked, and so is a tar file with one disk. A body whose Content-Encoding is `holdfast-sparse` leaves the zeros out, and gives the file's length in the header Decoded-Length. It consists of pieces of at most 65536 bytes. Each begins with a big-endian 32-bit number n, which is followed by n bytes, or stands for -n zeros if it is negative.
       parameters:
         - {name: checksum, in: query, required: false, schema: {type: string}, description: 'The SHA-1, SHA-256 or SHA-512 that the file must have, in hexadecimal digits'}
-        - {name: format, in: query, required: false, schema: {type: string, enum: [raw, split-vmdk]}, description: '`raw`: the guest sees just these bytes. `split-vmdk`: they are sparse extents, one after the other. Default: the first bytes tell'}
+        - {name: format, in: query, required: false, schema: {type: string, enum: [raw, split-vmdk, chain, vma, xva]}, description: '`raw`: the guest sees just these bytes. `split-vmdk`: they are sparse extents, one after the other. `chain`: a base disk and its QCOW2 or VHDX overlays, oldest first. `vma`, `xva`: a backup of Proxmox or an export of XCP-ng. Default: the first bytes tell'}
+        - {name: member, in: query, required: false, schema: {type: string}, description: 'Which disk of a `vma` or an `xva`, such as `drive-scsi0` or `Ref:7`'}
+        - {name: memberBytes, in: query, required: false, schema: {type: integer, format: int64}, description: The size of that disk}
         - {name: pieces, in: query, required: false, schema: {type: string}, description: 'Lengths of the files that the body joins, such as `3x2048,512`'}
         - {name: offset, in: query, required: false, schema: {type: integer, format: int64}, description: 'Makes it resumable. 0 at first; after a break, what `resume-upload` says. The body is then the rest of the file, and all else in the query stays the same. 0 is refused once a host holds a part'}
         - {name: piecesChecksum, in: query, required: false, schema: {type: string}, description: 'The checksum of the binary checksums of the pieces, one after the other, all by one algorithm'}
@@ -1665,7 +1667,7 @@ paths:
       operationId: previewAppliance
       x-role: operator
       x-scope: cluster
-      summary: What an OVA, an OVF, a VMX or a disk would become
+      summary: What the files of another platform's VM, or a disk, would become
       description: >-
         The files stay with the caller. While the answer has `wanted`, read these stretches, add them to `parts`, and ask
         again. The body may have 8 MiB; those above 64 KiB take turns, and get 429 after 10 s of waiting.
@@ -1680,6 +1682,8 @@ paths:
               properties:
                 cluster: {type: string}
                 files: {type: array, items: {type: string}, description: 'Names of the files that were chosen. The manager picks the one that describes the others'}
+                datastore: {type: string, description: 'Instead of `cluster`: where the disks will go'}
+                diskOnly: {type: boolean, description: 'The file is to become a volume or an image, not a VM. The answer has one VM with that disk'}
                 neighbours: {type: array, items: {type: string}, description: 'Names of other files in their folder. A disk is refused if one of them is a snapshot of it'}
                 size: {type: string, description: 'Id of one of `sizes`; default: what the appliance proposes'}
                 parts: {type: array, items: {$ref: '#/components/schemas/FilePart'}}
@@ -5154,6 +5158,9 @@ components:
         disconnectedCards: {type: array, items: {type: integer}, description: 'Positions, from 0, of further cards of the file. They were disconnected, and stay behind'}
         disks: {type: array, items: {$ref: '#/components/schemas/ApplianceDisk'}, description: 'They become `disk0`, `disk1` and so on. The first one boots, unless `hardware` names boot disks'}
         notes: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What stays behind, or changes'}
+        settings: {$ref: '#/components/schemas/NewVm', description: 'Further fields for the new VM, such as its tags'}
+        refusal: {$ref: '#/components/schemas/Text', description: 'Why it can''t run here. Send none of its disks then'}
+
     ApplianceDisk:
       type: object
       required: [file, sizeBytes, pieces, query]
@@ -5162,6 +5169,7 @@ components:
         sizeBytes: {type: integer, description: 'What the guest sees, where the files tell; else their length. In whole MiB'}
         pieces: {type: array, items: {$ref: '#/components/schemas/FileStretch'}, description: 'The body of its upload, one after the other'}
         query: {type: string, description: For the address of its upload}
+        plainOnly: {type: boolean, description: 'A host must store and unpack it first, so it can''t go into an encrypted volume'}
     VsphereVm:
       type: object
       required: [id, name, 'off']
@@ -7415,6 +7423,20 @@ components:
         folder: {type: [string, 'null'], description: 'Id or path; `/`: none. Default: that of its original; for a caller with a role on just one folder, that one'}
         cluster: {type: string, default: default}
         copyOf: {type: string, description: 'Name or id of another VM: all that is not said is as there. One that runs is copied from a snapshot, which is deleted afterwards. Its writable disks are copied, network cards get new addresses.'}
+        tags: {type: array, items: {type: string}}
+        notes: {type: string}
+        contact: {type: string}
+        slots:
+          type: array
+          description: 'Where devices sat in the VM that this one is imported from. Guests name their adapters and disks after that'
+          items:
+            type: object
+            required: [device]
+            properties:
+              device: {type: string, description: '`nic0`, `disk0` and so on by their positions, or a controller such as `scsi`'}
+              pci: {type: integer, minimum: 0, maximum: 255, description: 'On q35 the number of its root port, on pc its slot'}
+              unit: {type: integer, minimum: 0, maximum: 255, description: The number of a disk on its controller}
+              scsi: {type: boolean, description: 'The disk is on the SCSI controller of a VM with SATA'}
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}
         encrypted: {type: boolean, description: 'Its new disks and its firmware volume get a key of their own. Default: as what it is made of'}

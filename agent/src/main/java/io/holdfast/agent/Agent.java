@@ -447,6 +447,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
             case OPEN_SCREEN -> screens.open(command, from);
             case RECEIVE_VOLUME,
                     RECEIVE_PACKED_VOLUME,
+                    RECEIVE_WRAPPED_VOLUME,
                     PAUSE_UPLOAD,
                     SEND_VOLUME,
                     SEND_VMDK,

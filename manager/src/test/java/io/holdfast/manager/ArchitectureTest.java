@@ -83,7 +83,7 @@ class ArchitectureTest {
 
     /** They write other JSON: stored records, the stakes of an approval, messages to other products. */
     private static final String OTHER_JSON =
-            ".*\\.(store\\..+|AuditTrail|SiteBackups|VmDefinition|Stakes|Chat|Letter|CloudInit)";
+            ".*\\.(store\\..+|AuditTrail|SiteBackups|VmDefinition|OwnSettings|Stakes|Chat|Letter|CloudInit)";
     /** They write what many answers share, such as `items` and `taskId`; and the warning of a start. */
     private static final String SHARED_FIELDS = ".*\\.(Answers|Page|Tasks|VmRoutes)";
 

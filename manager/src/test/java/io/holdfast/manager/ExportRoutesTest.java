@@ -44,7 +44,8 @@ class ExportRoutesTest extends BackupRoutesRig {
         }
         assertThat(members.keySet()).containsExactly("web.ovf", "web-disk0.vmdk", "web.mf");
         assertThat(new String(members.get("web.mf"), StandardCharsets.UTF_8))
-                .contains("SHA256(web-disk0.vmdk)= " + Checksum.of("disk".getBytes(StandardCharsets.UTF_8), 64));
+                .contains("SHA256(web-disk0.vmdk)= "
+                        + Checksum.of(("disk" + "\0".repeat(508)).getBytes(StandardCharsets.UTF_8), 64));
         String parts = "[{'file': 'web.ova', 'sizeBytes': " + ova.length + ", 'offset': 0, 'data': '"
                 + Base64.getEncoder().encodeToString(ova) + "'}]";
         JsonNode read = send(200, "POST", "/imports/files/preview", "{'files': ['web.ova'], 'parts': " + parts + "}")

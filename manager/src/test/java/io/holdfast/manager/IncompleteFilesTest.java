@@ -2,8 +2,12 @@ package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.manager.BuiltCommandLine.Said;
 import io.holdfast.protocol.agent.Packing;
+import io.holdfast.protocol.agent.ReceiveVolume;
+import io.holdfast.protocol.agent.Wrapping;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file becomes a volume or a VM whole, or not at all. Typed at a whole manager. */
@@ -27,7 +32,9 @@ class IncompleteFilesTest {
     private static final String OVF = """
             <Envelope><File id="f" href="a.vmdk"/><Disk diskId="d" fileRef="f"/><VirtualSystem id="vm">
             <Item><ResourceType>17</ResourceType><HostResource>ovf:/disk/d</HostResource></Item></VirtualSystem></Envelope>""";
-    private static final String DISK = "the disk".repeat(4000);
+    /** In UTF-8, its bytes 510 and 511 would be no boot record, so it is written in Latin-1. */
+    private static final String DISK = "x".repeat(510) + "\125\252" + "the disk".repeat(4032);
+
     private static final TwinAgents AGENTS = new TwinAgents();
 
     private static TestManager manager;
@@ -42,7 +49,7 @@ class IncompleteFilesTest {
         SmallCluster.build(manager, AGENTS, panel, 1, 0);
         AGENTS.transfers.unattended = true;
         commandLine = new BuiltCommandLine();
-        Files.writeString(folder.resolve("a.vmdk"), DISK);
+        Files.writeString(folder.resolve("a.vmdk"), DISK, StandardCharsets.ISO_8859_1);
     }
 
     @AfterAll
@@ -92,7 +99,7 @@ class IncompleteFilesTest {
 
     private static String sum(String algorithm, String text) throws Exception {
         return HexFormat.of()
-                .formatHex(MessageDigest.getInstance(algorithm).digest(text.getBytes(StandardCharsets.UTF_8)));
+                .formatHex(MessageDigest.getInstance(algorithm).digest(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     private static Path ova(String descriptor, String manifest, String... options) throws Exception {
@@ -166,7 +173,7 @@ class IncompleteFilesTest {
     @Test
     void folderWithSeveralVmsIsTakenWhole() throws Exception {
         Path export = Files.createDirectory(folder.resolve("export"));
-        Files.writeString(export.resolve("a.vmdk"), DISK);
+        Files.copy(folder.resolve("a.vmdk"), export.resolve("a.vmdk"));
         Files.writeString(
                 export.resolve("shop.ovf"),
                 OVF.replace("id=\"vm\"", "id='front'").replace("</Envelope>", """
@@ -207,7 +214,10 @@ class IncompleteFilesTest {
         assertThat(manager.get("/volumes/unpacked-disk0").body().path("sha256").asText())
                 .isEqualTo(sum("SHA-256", DISK));
 
-        taken("image upload @a.ova --name setup.iso.gz");
+        refused("image upload @a.ova", "a whole virtual machine (OVA)");
+
+        shell("gzip -c a.vmdk >setup.gz");
+        taken("image upload @setup.gz --name setup.iso.gz");
         assertThat(manager.get("/volumes/setup.iso.gz").body().path("file").asText())
                 .endsWith(".iso");
         assertThat(AGENTS.transfers.uploads.getLast().getReceivePackedVolume().getPacking())
@@ -215,9 +225,149 @@ class IncompleteFilesTest {
 
         Files.writeString(folder.resolve("a.zip"), "PK\3\4 and more");
         refused("import @a.zip", "Unpack it");
-        Said zip = type("image upload @a.zip");
-        assertThat(zip.code()).isZero();
-        assertThat(zip.err()).containsOnlyOnce("is an archive");
+    }
+
+    private static void shell(String script) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-ec", script)
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor())
+                .as(script)
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '"',
+            value = {
+                "printf 'PK\\3\\4 and more'; is an archive",
+                "printf 'VMA\\0\\0\\0\\0\\1' | zstd; whole virtual machine (VMA)",
+                "printf 'ova.xml\\0' | xz; whole virtual machine (XVA)",
+                "printf '\\211LZO\\0'; lzop -d",
+                "gzip -c a.vmdk | bzip2; packed twice",
+                "printf 'QED\\0'; rare format",
+                "echo '<html>404</html>'; is a text",
+                "cat /bin/true; neither a disk nor an ISO"
+            })
+    void whatIsNoDiskReachesNoHost(String maker, String why) throws Exception {
+        shell(maker + " >other.img");
+        AGENTS.transfers.uploads.clear();
+        refused("image upload @other.img", why);
+        refused("volume upload other @other.img", why);
+        assertThat(AGENTS.transfers.uploads).isEmpty();
+    }
+
+    @Test
+    void programThatDoesNotAskFirstIsRefusedToo() {
+        manager.post(
+                "/volumes", "{\"datastore\": \"shared\", \"name\": \"unasked\", \"upload\": true, \"sizeBytes\": 4}");
+        var answer =
+                manager.send("PUT", "/volumes/unasked/content", "VMA\0", "Content-Type", "application/octet-stream");
+        assertThat(answer.code()).isEqualTo("file-whole-vm");
+    }
+
+    @Test
+    void uploadBringsAllOfADiskOrNothing() throws Exception {
+        shell(
+                "mkdir up; cd up; cp ../a.vmdk disk.raw; tar -cSJf cloud.tar.xz disk.raw;"
+                        + " qemu-img convert -O qcow2 disk.raw base.qcow2; qemu-img create -f qcow2 -b base.qcow2 -F qcow2 top.qcow2");
+        refused("image upload @up/base.qcow2", "top.qcow2 holds what was written since");
+        refused("volume upload sealed @up/top.qcow2 --encrypted", "plain text");
+
+        taken("volume upload merged @up/top.qcow2");
+        assertThat(AGENTS.transfers.uploads.getLast().getReceiveWrappedVolume().getExtentBytesList())
+                .containsExactly(
+                        Files.size(folder.resolve("up/base.qcow2")), Files.size(folder.resolve("up/top.qcow2")));
+        taken("image upload @up/cloud.tar.xz");
+        assertThat(AGENTS.transfers.uploads.getLast().getReceiveWrappedVolume())
+                .extracting(ReceiveVolume::getWrapping, ReceiveVolume::getPacking)
+                .containsExactly(Wrapping.WRAPPING_TAR, Packing.PACKING_XZ);
+    }
+
+    @Test
+    void diskWithoutABootRecordIsRefusedBeforeItIsSent() throws Exception {
+        shell("qemu-img create -f qcow2 data.qcow2 1G");
+        AGENTS.transfers.uploads.clear();
+        refused("import @data.qcow2", "has a boot record");
+        assertThat(AGENTS.transfers.uploads).isEmpty();
+    }
+
+    @Test
+    void vmOfProxmoxKeepsItsHardwareAndTheSlotOfItsAdapter() throws Exception {
+        shell("mkdir pve; cp a.vmdk pve/vm-101-disk-0.raw");
+        Files.writeString(folder.resolve("pve/101.conf"), """
+                #The shop
+                name: pve-shop
+                memory: 64
+                net0: virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=42,link_down=1
+                virtio0: local-lvm:vm-101-disk-0,size=32K
+                tags: prod;web
+                """);
+        refused("import @pve --map vmbr0=business", "vmbr0.42");
+        taken("import @pve --map vmbr0.42=business");
+
+        JsonNode vm = manager.get("/vms/pve-shop").body();
+        assertThat(Stream.of(
+                                "/hardware/machine",
+                                "/hardware/diskBus",
+                                "/nics/0/address",
+                                "/nics/0/connected",
+                                "/notes",
+                                "/tags/1")
+                        .map(field -> vm.at(field).asText()))
+                .containsExactly("pc", "virtio-blk", "pci-0000:00:12.0", "false", "The shop", "web");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old, --disk-bus virtio-blk --no-fast", "new, --firmware secure-boot --tpm --windows"})
+    void ownOvaComesBackTheSame(String name, String hardware) throws Exception {
+        taken("folder create /" + name);
+        taken("vm create %s --cpu 2 --memory 128MiB --disk shared:1MiB --nic business --folder /%1$s %s"
+                        .formatted(name, hardware)
+                + " --priority high --max-restarts 7 --disk-iops 900 --cpu-shares 300 --boot-order network,disk");
+        String path = "/vms/" + name;
+        // An adapter that came later sits behind the controllers.
+        manager.post(path + "/nics", "{\"network\": \"business\", \"connected\": false}");
+        manager.send("PATCH", path, """
+                {"displayName": "Shop <&>", "tags": ["prod"], "notes": "One\\ntwo", "contact": "desk",
+                 "schedule": {"start": "07:00"}}""");
+        if (hardware.contains("windows")) {
+            manager.send("PATCH", path, "{\"hardware\": {\"timeZone\": \"Asia/Shanghai\"}}");
+        }
+        JsonNode before = settings(path);
+        assertThat(before.path("nics")).hasSize(2);
+        assertThat(type("vm export %s @%1$s.ova".formatted(name)).out()).contains("lacks the keys in the TPM");
+        taken("vm delete " + name + " --disks");
+        // The played host exports a disk without a boot record.
+        shell("mkdir %s; cd %1$s; tar -xf ../%1$s.ova; rm *.mf; cp ../a.vmdk %1$s-disk0.vmdk".formatted(name));
+
+        Said said = type("import @" + name);
+
+        assertThat(said.out())
+                .as("%s", said)
+                .contains("lacks the original's power schedule")
+                .doesNotContain("These settings");
+        assertThat(settings(path)).isEqualTo(before);
+    }
+
+    private static JsonNode settings(String vm) {
+        return ((ObjectNode) manager.get(vm).body())
+                .retain(
+                        "name",
+                        "displayName",
+                        "cpuCores",
+                        "memoryBytes",
+                        "hardware",
+                        "nics",
+                        "folder",
+                        "tags",
+                        "notes",
+                        "contact",
+                        "priority",
+                        "maxRestarts",
+                        "limits",
+                        "cpuShares");
     }
 
     @Test

@@ -73,16 +73,25 @@ final class TwinTransfers {
         CommandResult.Builder result = CommandResult.newBuilder().setOperationId(command.getOperationId());
         if (unattended
                 && command.getReceiveVolume().getOffset() == 0
-                && (command.hasReceiveVolume() || command.hasReceivePackedVolume())) {
+                && (command.hasReceiveVolume()
+                        || command.hasReceivePackedVolume()
+                        || command.hasReceiveWrappedVolume())) {
             uploads.add(command);
-            var asked = command.hasReceiveVolume() ? command.getReceiveVolume() : command.getReceivePackedVolume();
+            var asked = switch (command.getKindCase()) {
+                case RECEIVE_PACKED_VOLUME -> command.getReceivePackedVolume();
+                case RECEIVE_WRAPPED_VOLUME -> command.getReceiveWrappedVolume();
+                default -> command.getReceiveVolume();
+            };
             receive(host, asked, manager, result).onNext(greeting);
         } else if (command.hasPauseUpload()) {
             manager.resulted(host, pause(host, command.getPauseUpload(), result));
         } else if (command.getSendVolume().getFile().startsWith("web-download")
                 || command.hasSendVmdk()
                 || (unattended && command.hasSendVolume())) {
-            new Sending(host, manager, unattended || (command.hasSendVmdk() && !holdsExports)).call.onNext(greeting);
+            // "disk"; that of an OVA fills a sector, as every disk does.
+            String content = "6469736b" + (command.hasSendVmdk() ? "00".repeat(508) : "");
+            new Sending(host, manager, unattended || (command.hasSendVmdk() && !holdsExports), content)
+                    .call.onNext(greeting);
         } else if (command.hasOpenScreen()) {
             manager.dialled(host, new TwinHost.TwinCall()).onNext(greeting);
         } else if (command.hasSendVolume()) {
@@ -181,8 +190,11 @@ final class TwinTransfers {
         private final AtomicInteger requests = new AtomicInteger();
 
         private final boolean atOnce;
+        private final String content;
 
-        Sending(String host, AgentListener manager, boolean atOnce) {
+        /** @param content in hexadecimal digits */
+        Sending(String host, AgentListener manager, boolean atOnce, String content) {
+            this.content = content;
             this.atOnce = atOnce;
             call = manager.dialled(host, this);
         }
@@ -194,8 +206,8 @@ final class TwinTransfers {
                 return;
             }
             if (atOnce) {
-                // Its length, then "disk".
-                aside.execute(() -> Stream.of("0000000000000004", "6469736b")
+                // Its length, then its content.
+                aside.execute(() -> Stream.of("%016x".formatted(content.length() / 2), content)
                         .forEach(piece -> call.onNext(Carried.newBuilder()
                                 .setData(ByteString.fromHex(piece))
                                 .build())));

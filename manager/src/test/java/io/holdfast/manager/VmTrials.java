@@ -32,7 +32,10 @@ final class VmTrials {
 
     private static void volumes(Trials trials) {
         trials.then(typist -> {
-            Files.write(typist.folder.resolve("debian.iso"), new byte[4096]);
+            byte[] hybrid = new byte[4096];
+            hybrid[510] = 0x55;
+            hybrid[511] = (byte) 0xAA;
+            Files.write(typist.folder.resolve("debian.iso"), hybrid);
             Files.writeString(typist.folder.resolve("id.pub"), "ssh-ed25519 AAAAC3Nza admin@desk\n");
         });
         trials.type("image upload $here/debian.iso", "debian.iso");

@@ -48,6 +48,16 @@ final class DiskFile implements Closeable {
         this.size = size;
     }
 
+    /** A stretch of this file, which is open as long as this one is. */
+    DiskFile part(long from, long length) throws IncompleteDisk {
+        need(from, length);
+        return new DiskFile((into, offset) -> content.read(into, begin + from + offset), length);
+    }
+
+    byte[] bytes(long at, int length) throws IOException {
+        return read(at, length, ByteOrder.BIG_ENDIAN).array();
+    }
+
     long size() {
         return size;
     }
@@ -76,7 +86,7 @@ final class DiskFile implements Closeable {
     }
 
     String text(long at, int length) throws IOException {
-        return new String(read(at, length, ByteOrder.BIG_ENDIAN).array(), StandardCharsets.ISO_8859_1);
+        return new String(bytes(at, length), StandardCharsets.ISO_8859_1);
     }
 
     /** Looks at one entry of a table, whose bytes begin at {@code at}. */

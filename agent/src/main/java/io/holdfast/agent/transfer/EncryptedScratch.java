@@ -46,8 +46,8 @@ record EncryptedScratch(Path file, ReceiveVolume asked) {
             WholeQcow2.requireSelfContained(stored);
             return "qcow2";
         }
-        if (stored.has(0, "LUKS\272\276") || stored.has(0, "QED\0")) {
-            throw new IOException("its format is LUKS or QED; convert it to a plain QCOW2");
+        if (stored.has(0, "LUKS\272\276")) {
+            throw new IOException("its format is LUKS; convert it to a plain QCOW2");
         }
         return "raw";
     }

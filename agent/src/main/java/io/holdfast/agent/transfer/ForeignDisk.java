@@ -5,6 +5,8 @@ import io.holdfast.agent.qemu.Image;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
 import io.holdfast.agent.storage.UnknownDriver;
+import io.holdfast.protocol.disk.FileKind;
+import io.holdfast.protocol.disk.FixedVhd;
 import io.holdfast.protocol.disk.Vmdk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +21,6 @@ import org.jspecify.annotations.Nullable;
  * open as root: so it is recognised here, by the formats' own marks, before any tool of QEMU sees it.
  */
 final class ForeignDisk {
-
-    private static final int VDI_MARK_AT = 64;
-    private static final int BOOT_MARK_AT = 510;
-    private static final String VDI_MARK = "\177\020\332\276";
     static final String QCOW_MARK = "QFI\373";
 
     private ForeignDisk() {}
@@ -31,7 +28,7 @@ final class ForeignDisk {
     /**
      * Makes this file a QCOW2 when it is a disk of another platform; else leaves it as it is.
      *
-     * @throws IncompleteDisk it holds only a part of a disk
+     * @throws IncompleteDisk it holds only a part of a disk, or none
      */
     static void adopt(Path file) throws IOException, InterruptedException {
         String format;
@@ -46,11 +43,7 @@ final class ForeignDisk {
     /** Whether a file that begins so is a raw disk with a boot record or a partition table, and no disc. */
     static boolean plainlyRaw(byte[] first) {
         String head = new String(first, StandardCharsets.ISO_8859_1);
-        return head.startsWith("\125\252", BOOT_MARK_AT)
-                && Stream.of(Vmdk.DESCRIPTOR_MARK, Vmdk.SPARSE_MARK, "COWD", "vhdxfile", "conectix", QCOW_MARK)
-                        .noneMatch(head::startsWith)
-                && !head.startsWith(VDI_MARK, VDI_MARK_AT)
-                && !head.startsWith("\1CD001", WholeDisk.ISO_DESCRIPTOR_AT);
+        return FileKind.of(first) == FileKind.PARTITIONED && !head.startsWith("\1CD001", WholeDisk.ISO_DESCRIPTOR_AT);
     }
 
     /** Makes this file a QCOW2. The format is QEMU's name, and is never guessed. */
@@ -60,6 +53,10 @@ final class ForeignDisk {
 
     /** QEMU's node that reads another one in this format. */
     static Image node(String format, Image file) {
+        if (format.equals("vpc")) {
+            // Else QEMU rounds the disk of a maker that it does not know down to whole cylinders, and drops its end.
+            return file.as(format).withoutBacking().with("force_size_calc", "current_size");
+        }
         // Without "backing": null a disk could bring along any file of this host as its parent.
         return format.equals("raw") ? file.as(format) : file.as(format).withoutBacking();
     }
@@ -89,9 +86,10 @@ final class ForeignDisk {
         }
     }
 
-    private static void replace(Path file, Image source) throws IOException, InterruptedException {
+    static void replace(Path file, Image source) throws IOException, InterruptedException {
         Path made = file.resolveSibling(file.getFileName() + "-qcow2");
-
+        // qemu-img info opens no parent, and refuses the options for one.
+        long sizeBytes = DiskTools.virtualBytes(source.isQcow2() ? source.withoutBacking() : source);
         try {
             DiskTools.work(
                     List.of(
@@ -102,7 +100,7 @@ final class ForeignDisk {
                             "-O",
                             "qcow2",
                             "-o",
-                            "cluster_size=" + Qcow2.clusterBytes(DiskTools.virtualBytes(source)),
+                            "cluster_size=" + Qcow2.clusterBytes(sizeBytes),
                             source.argument(),
                             made.toString()),
                     UnknownDriver.NONE);
@@ -118,34 +116,45 @@ final class ForeignDisk {
      * @throws IncompleteDisk it is cut off, or others hold its contents
      */
     static @Nullable String format(DiskFile file) throws IOException {
-        if (file.has(0, Vmdk.DESCRIPTOR_MARK)) {
-            throw IncompleteDisk.piece();
-        }
-        // ESXi's two formats for what is written after a snapshot.
-        if (file.has(0, "COWD") || file.has(0, "\276\272\376\312\0\0\0\0")) {
-            throw IncompleteDisk.snapshot();
-        }
-        if (file.has(0, Vmdk.SPARSE_MARK)) {
-            WholeDisk.vmdk(file);
-            return "vmdk";
-        }
-        if (file.has(0, "vhdxfile")) {
-            WholeDisk.vhdx(file);
-            return "vhdx";
-        }
-        if (file.has(0, "conectix")) {
-            WholeDisk.vhd(file);
-            return "vpc";
-        }
-        if (file.has(VDI_MARK_AT, VDI_MARK)) {
-            WholeDisk.vdi(file);
-            return "vdi";
-        }
-        if (file.has(0, QCOW_MARK)) {
-            WholeQcow2.require(file);
-        } else {
-            WholeDisk.raw(file);
-        }
-        return null;
+        FileKind kind = kind(file);
+        return switch (kind) {
+            case VMDK_DESCRIPTOR -> throw IncompleteDisk.piece();
+            case VMDK_DELTA -> throw IncompleteDisk.snapshot();
+            case VMDK_SPARSE -> {
+                WholeDisk.vmdk(file);
+                yield "vmdk";
+            }
+            case VHDX -> {
+                WholeDisk.vhdx(file);
+                yield "vhdx";
+            }
+            case VHD -> {
+                WholeDisk.vhd(file);
+                yield "vpc";
+            }
+            case VDI -> {
+                WholeDisk.vdi(file);
+                yield "vdi";
+            }
+            case QCOW2 -> {
+                WholeQcow2.require(file);
+                yield null;
+            }
+            case PARTITIONED, UNMARKED -> {
+                WholeDisk.raw(file);
+                yield isFixedVhd(file) ? "vpc" : null;
+            }
+            case TAR, GZIP, XZ, BZIP2, ZSTD, OVA, XVA, VMA, ARCHIVE, OTHER_PACKING, OTHER_DISK, TEXT, OTHER_FILE ->
+                throw IncompleteDisk.noDisk(kind);
+        };
+    }
+
+    static FileKind kind(DiskFile file) throws IOException {
+        return FileKind.of(file.bytes(0, (int) Math.min(file.size(), FileKind.HEAD_BYTES)), file.size());
+    }
+
+    private static boolean isFixedVhd(DiskFile file) throws IOException {
+        long footerAt = file.size() - FixedVhd.FOOTER_BYTES;
+        return footerAt > 0 && FixedVhd.isFooter(file.bytes(footerAt, FixedVhd.FOOTER_BYTES), file.size());
     }
 }

@@ -1,8 +1,9 @@
 package io.holdfast.agent.transfer;
 
+import io.holdfast.protocol.disk.FileKind;
 import java.io.IOException;
 
-/** A file holds only a part of a disk. */
+/** A file holds only a part of a disk, or none. */
 final class IncompleteDisk extends IOException {
     private final String code;
 
@@ -22,6 +23,11 @@ final class IncompleteDisk extends IOException {
     static IncompleteDisk piece() {
         return new IncompleteDisk(
                 "needs-others", "other files hold this VMDK's contents; export it as one file, such as an OVA");
+    }
+
+    /** The message is the kind of the file. */
+    static IncompleteDisk noDisk(FileKind kind) {
+        return new IncompleteDisk("no-disk", kind.name());
     }
 
     /** The message is the checksum that the file has. */

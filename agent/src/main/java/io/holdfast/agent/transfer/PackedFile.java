@@ -2,8 +2,13 @@ package io.holdfast.agent.transfer;
 
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.Packing;
+import io.holdfast.protocol.disk.FileKind;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,8 +21,8 @@ import java.util.regex.Pattern;
 final class PackedFile {
     private static final int PIECE = 64 << 10;
 
-    /** How gzip, xz, bzip2 and zstd say it. */
-    private static final Pattern CUT_OFF = Pattern.compile("(?i)unexpected end|ends unexpectedly|premature end");
+    /** How gzip, xz, bzip2, zstd and tar say it. */
+    private static final Pattern CUT_OFF = Pattern.compile("(?i)unexpected (end|EOF)|ends unexpectedly|premature end");
 
     /** How xz and zstd say it. */
     private static final Pattern NEEDS_MEMORY = Pattern.compile("Memory usage limit|requires too much memory");
@@ -45,24 +50,66 @@ final class PackedFile {
         };
     }
 
+    /** Makes the content of a new file of what a stream holds. */
+    interface Extractor {
+        /** @throws EOFException the stream ends too early */
+        void extract(InputStream content, ThinFile into) throws IOException;
+    }
+
     /**
      * Replaces the file by what it holds.
      *
      * @throws IncompleteDisk it is cut off
      */
     static void unpack(Path file, Packing packing) throws IOException {
-        unpack(file, packing, BASE_BYTES + MAX_RATIO * Files.size(file));
+        unpack(file, packing, maxBytes(file));
     }
 
     static void unpack(Path file, Packing packing, long maxBytes) throws IOException {
-        Tool tool = tool(packing);
+        replace(file, tool(packing), maxBytes, PackedFile::copy);
+    }
+
+    private static long maxBytes(Path file) throws IOException {
+        return BASE_BYTES + MAX_RATIO * Files.size(file);
+    }
+
+    /** Replaces the file by what the extractor takes from its unpacked content. */
+    static void unpack(Path file, Packing packing, Extractor extractor) throws IOException {
+        replace(
+                file,
+                packing == Packing.PACKING_NONE ? new Tool("coreutils", List.of("cat")) : tool(packing),
+                maxBytes(file),
+                extractor);
+    }
+
+    /**
+     * Replaces a tar file by its only member. Tar writes to its output, so a name in the archive leads nowhere.
+     *
+     * @throws IncompleteDisk it is cut off, or holds other files too
+     */
+    static void untar(Path file) throws IOException {
+        Process lister = Program.endingWithAgent("KILL", List.of("tar", "-tvf", "-"))
+                .inputFrom(file)
+                .dropErrors()
+                .start();
+        try (BufferedReader listing = lister.inputReader(StandardCharsets.ISO_8859_1)) {
+            if (listing.lines().filter(line -> !line.startsWith("d")).limit(2).count() > 1) {
+                throw IncompleteDisk.noDisk(FileKind.ARCHIVE);
+            }
+        } finally {
+            Program.reap(lister);
+        }
+        replace(file, new Tool("tar", List.of("tar", "-xOf", "-")), maxBytes(file), PackedFile::copy);
+    }
+
+    private static void replace(Path file, Tool tool, long maxBytes, Extractor extractor) throws IOException {
         Path made = file.resolveSibling(file.getFileName() + "-unpacked");
         Process unpacker = Program.endingWithAgent("KILL", tool.command())
                 .untranslated()
                 .inputFrom(file)
                 .start();
         try {
-            store(unpacker.getInputStream(), made, maxBytes);
+            boolean whole = store(new Limited(unpacker.getInputStream(), maxBytes), made, extractor);
             String said = new String(unpacker.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             int code = unpacker.onExit().join().exitValue();
             if (code == NOT_FOUND) {
@@ -77,6 +124,9 @@ final class PackedFile {
                         ? IncompleteDisk.cutOff()
                         : new IOException("the file can't be unpacked: " + said);
             }
+            if (!whole) {
+                throw IncompleteDisk.cutOff();
+            }
             Files.move(made, file, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Program.reap(unpacker);
@@ -84,19 +134,45 @@ final class PackedFile {
         }
     }
 
-    private static void store(InputStream content, Path file, long maxBytes) throws IOException {
+    /** Reads to the end, where the tool compares its checksum. False: the content ended early. */
+    private static boolean store(InputStream content, Path file, Extractor extractor) throws IOException {
         try (ThinFile thin = new ThinFile(file)) {
-            byte[] piece = new byte[PIECE];
-            int read;
-            for (long total = 0; (read = content.readNBytes(piece, 0, PIECE)) > 0; total += read) {
-                if (total + read > maxBytes) {
-                    throw new IOException(
-                            "unpacked, the file has more than " + (maxBytes >> 30)
-                                    + " GiB, which is the limit for its packed size; convert the disk to QCOW2, and upload that");
-                }
-                thin.append(ByteBuffer.wrap(piece, 0, read));
-            }
+            extractor.extract(content, thin);
             thin.finish();
+            content.transferTo(OutputStream.nullOutputStream());
+            return true;
+        } catch (EOFException early) {
+            return false;
+        }
+    }
+
+    private static void copy(InputStream content, ThinFile thin) throws IOException {
+        byte[] piece = new byte[PIECE];
+        int read;
+        while ((read = content.readNBytes(piece, 0, PIECE)) > 0) {
+            thin.append(ByteBuffer.wrap(piece, 0, read));
+        }
+    }
+
+    /** Ends the unpacking of a file that was made to keep a host busy. */
+    private static final class Limited extends FilterInputStream {
+        private final long maxBytes;
+        private long total;
+
+        Limited(InputStream content, long maxBytes) {
+            super(content);
+            this.maxBytes = maxBytes;
+        }
+
+        @Override
+        public int read(byte[] into, int at, int length) throws IOException {
+            int read = super.read(into, at, length);
+            total += Math.max(0, read);
+            if (total > maxBytes) {
+                throw new IOException("unpacked, the file has more than " + (maxBytes >> 30)
+                        + " GiB, which is the limit for its packed size; convert the disk to QCOW2, and upload that");
+            }
+            return read;
         }
     }
 }

@@ -37,6 +37,11 @@ final class ThinFile implements Closeable {
         }
     }
 
+    /** Goes on at this byte. What is never written stays a hole. */
+    void seek(long offset) throws IOException {
+        file.position(offset);
+    }
+
     /** Gives the file its length, also where it ends in a hole. */
     void finish() throws IOException {
         if (file.position() > file.size()) {

@@ -16,6 +16,7 @@ import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Packing;
 import io.holdfast.protocol.agent.ReceiveVolume;
+import io.holdfast.protocol.agent.Wrapping;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -44,7 +45,7 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
             PushbackInputStream in = new PushbackInputStream(checked, NbdClient.BLOCK);
             byte[] first = in.readNBytes(NbdClient.BLOCK);
             in.unread(first);
-            boolean straight = asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0;
+            boolean straight = isOnePlainFile();
             boolean encrypted = Encryption.of(asked.getFile());
             // In a directory, a plain file that is stored is the volume already.
             boolean spooled =
@@ -112,9 +113,10 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
 
     private CommandResult storeEncrypted(InputStream in, CheckedUpload checked)
             throws IOException, InterruptedException {
-        if (asked.getPacking() != Packing.PACKING_NONE || asked.getExtentBytesCount() > 0) {
-            throw new IOException("a packed file or a split VMDK would lie on the storage in plain text;"
-                    + " unpack it, or convert it to one file, and upload that");
+        if (!isOnePlainFile()) {
+            throw new IOException(
+                    "a packed file, an archive or a disk of several files would lie on the storage in plain text;"
+                            + " unpack it, or convert it to one file, and upload that");
         }
         try (VolumeFiles.Draft draft = volumes.draft(asked.getDatastore(), asked.getFile(), id, asked.getShared())) {
             Image image = new EncryptedScratch(draft.scratch(asked.getSizeBytes()), asked).store(in);
@@ -133,7 +135,17 @@ record Upload(String id, ReceiveVolume asked, VolumeFiles volumes) {
         }
     }
 
+    private boolean isOnePlainFile() {
+        return asked.getPacking() == Packing.PACKING_NONE
+                && asked.getExtentBytesCount() == 0
+                && asked.getWrapping() == Wrapping.WRAPPING_NONE;
+    }
+
     private void makeUsable(Path arrived) throws IOException, InterruptedException {
+        if (asked.getWrapping() != Wrapping.WRAPPING_NONE) {
+            WrappedDisk.unwrap(arrived, asked);
+            return;
+        }
         if (asked.getPacking() != Packing.PACKING_NONE) {
             PackedFile.unpack(arrived, asked.getPacking());
         }

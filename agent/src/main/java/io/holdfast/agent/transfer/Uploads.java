@@ -50,8 +50,11 @@ public final class Uploads {
     }
 
     private void make(Command command, ManagerLink from) {
-        ReceiveVolume asked =
-                command.hasReceivePackedVolume() ? command.getReceivePackedVolume() : command.getReceiveVolume();
+        ReceiveVolume asked = switch (command.getKindCase()) {
+            case RECEIVE_PACKED_VOLUME -> command.getReceivePackedVolume();
+            case RECEIVE_WRAPPED_VOLUME -> command.getReceiveWrappedVolume();
+            default -> command.getReceiveVolume();
+        };
         String id = command.getOperationId();
         if (command.getEpoch() < epochs.highest()) {
             from.result(Results.refused(id, "epoch-old", "a manager of a higher epoch leads now"));

@@ -3,6 +3,7 @@ package io.holdfast.agent.transfer;
 import static java.nio.ByteOrder.BIG_ENDIAN;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.holdfast.protocol.disk.Vhdx;
 import io.holdfast.protocol.disk.Vmdk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,16 +19,6 @@ final class WholeDisk {
     private static final int LARGEST_DESCRIPTOR = 1 << 20;
     private static final int VHD_DIFFERENCING = 4;
     private static final int VDI_UNDO = 3;
-
-    /** Of VHDX, the first parts of the GUIDs of its regions and its metadata. */
-    private static final int VHDX_TABLE = 0x2DC27766;
-
-    private static final int VHDX_METADATA = 0x8B7CA206;
-    private static final int VHDX_PARAMETERS = 0xCAA16737;
-    private static final int VHDX_SIZE = 0x2FA54224;
-    private static final int VHDX_SECTOR = 0x8141BF1D;
-    private static final int VHDX_REGIONS_AT = 192 << 10;
-    private static final int VHDX_PRESENT = 6;
 
     static final int ISO_DESCRIPTOR_AT = 32768;
     /** Copies of a disc often lack the 150 empty blocks at its end, and two more. */
@@ -148,46 +139,17 @@ final class WholeDisk {
     }
 
     static void vhdx(DiskFile file) throws IOException {
-        ByteBuffer regions = file.read(VHDX_REGIONS_AT, 1 << 16, LITTLE_ENDIAN);
-        int table = entry(regions, 16, regions.getInt(8), VHDX_TABLE);
-        int metadata = entry(regions, 16, regions.getInt(8), VHDX_METADATA);
-        long itemsAt = regions.getLong(metadata + 16);
-        ByteBuffer parameters = item(file, itemsAt, VHDX_PARAMETERS, 8);
-        if ((parameters.getInt(4) & 2) != 0) {
+        Vhdx disk = Vhdx.of(file::bytes);
+        if (disk.differencing()) {
             throw IncompleteDisk.snapshot();
         }
-        long block = Math.max(1, unsigned(parameters, 0));
-        long size = item(file, itemsAt, VHDX_SIZE, 8).getLong();
-        // After so many blocks the table has an entry for a bitmap.
-        long chunk = (unsigned(item(file, itemsAt, VHDX_SECTOR, 4), 0) << 23) / block;
-        file.each(
-                regions.getLong(table + 16),
-                unsigned(regions, table + 24) / 8,
-                8,
-                LITTLE_ENDIAN,
-                (index, blocks, at) -> {
-                    long entry = blocks.getLong(at);
-                    if ((entry & 7) == VHDX_PRESENT) {
-                        file.need(
-                                entry & -(1L << 20),
-                                Math.clamp(size - (index - index / (chunk + 1)) * block, 0, block));
-                    }
-                });
-    }
-
-    private static ByteBuffer item(DiskFile file, long itemsAt, int guid, int length) throws IOException {
-        ByteBuffer items = file.read(itemsAt, 1 << 16, LITTLE_ENDIAN);
-        int at = entry(items, 32, items.getChar(10), guid);
-        return file.read(itemsAt + unsigned(items, at + 16), length, LITTLE_ENDIAN);
-    }
-
-    private static int entry(ByteBuffer table, int first, int count, int guid) throws IOException {
-        for (int at = first, left = count; left > 0 && at + 32 <= table.limit(); at += 32, left--) {
-            if (table.getInt(at) == guid) {
-                return at;
+        file.each(disk.tableAt(), disk.tableBytes() / 8, 8, LITTLE_ENDIAN, (index, blocks, at) -> {
+            long entry = blocks.getLong(at);
+            if ((entry & 7) == Vhdx.PRESENT) {
+                long offset = (index - index / (disk.blocksPerBitmap() + 1)) * disk.blockBytes();
+                file.need(entry & -(1L << 20), Math.clamp(disk.sizeBytes() - offset, 0, disk.blockBytes()));
             }
-        }
-        throw new IOException("the file is damaged: a table of this VHDX is missing");
+        });
     }
 
     /** Of raw files only a disc (ISO 9660) tells its size. Whole images of systems can end before their partitions. */

@@ -34,6 +34,15 @@ final class WholeQcow2 {
     }
 
     static void require(DiskFile file) throws IOException {
+        require(file, false);
+    }
+
+    /** The same for a file whose parent has come along. */
+    static void requireOverlay(DiskFile file) throws IOException {
+        require(file, true);
+    }
+
+    private static void require(DiskFile file, boolean parentAtHand) throws IOException {
         ByteBuffer header = file.read(0, 80, BIG_ENDIAN);
         int version = header.getInt(4);
         int bits = header.getInt(20);
@@ -41,7 +50,7 @@ final class WholeQcow2 {
         if (version < 2 || version > 3 || bits < 9 || bits > 21 || (features & DATA_FILE) != 0) {
             return; // It is refused for what it is.
         }
-        if (header.getLong(8) != 0 && header.getInt(16) != 0) {
+        if (!parentAtHand && header.getLong(8) != 0 && header.getInt(16) != 0) {
             throw IncompleteDisk.snapshot();
         }
         file.each(

@@ -7,6 +7,7 @@ import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows what a virtual machine of a file becomes. */
 final class AppliancePreview {
@@ -26,14 +27,34 @@ final class AppliancePreview {
                 .add("name", Names.both(vm.name(), vm.displayName()))
                 .add("cpu", String.valueOf(vm.cpuCores().orElseThrow()))
                 .add("memory", Bytes.text(vm.memoryBytes().orElseThrow()))
-                .add("firmware", vm.hardware().firmware() + (vm.hardware().tpm() ? ", TPM" : ""));
+                .add("firmware", vm.hardware().firmware() + (vm.hardware().tpm() ? ", TPM" : ""))
+                .add("importDevices", devices(vm.hardware()))
+                .add("folder", vm.folder())
+                .add("tags", String.join(", ", vm.tags()))
+                .add("priority", vm.priority());
         for (Api.ApplianceDisk disk : source.disks()) {
             String file = disk.file().isEmpty() ? session.words().of("import.emptyDisk") : disk.file();
             details.add("disk", file + ", " + Bytes.text(disk.sizeBytes()));
         }
         List<Api.Nic> cards = vm.nics();
-        cards.forEach(card -> details.add("importCard", card.network() + (card.hasMac() ? ", " + card.mac() : "")));
+        cards.forEach(card -> details.add(
+                "importCard",
+                card.network()
+                        + (card.hasMac() ? ", " + card.mac() : "")
+                        + (card.hasConnected() && !card.connected()
+                                ? ", " + session.words().of("import.noLink")
+                                : "")));
         source.notes().forEach(note -> details.add("importNote", session.words().text(note)));
         details.print();
+    }
+
+    private static String devices(Api.NewHardware hardware) {
+        return Stream.of(
+                        hardware.machine(),
+                        hardware.diskBus(),
+                        hardware.nicModel(),
+                        hardware.windows() ? "Windows" : "")
+                .filter(word -> !word.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -15,6 +15,7 @@ import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.vms.VmHardware;
 import io.holdfast.cli.vms.VmStart;
+import io.holdfast.cli.volumes.ApplianceFiles;
 import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeWork;
 import java.io.IOException;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         subcommands = {VsphereVmImport.class, VsphereImport.class},
         description =
-                "Takes over virtual machines of another platform: an OVA, an OVF, a VMX, or a disk (VMDK, VHDX, VHD, VDI, QCOW2, raw)",
+                "Takes over virtual machines of another platform: an OVA, OVF, VMX, XVA or VMA, a configuration of Proxmox or libvirt, a Hyper-V export, or a disk",
         footer = {"", "Example: import web1.ova --nic vmbr0 --start"})
 public final class ImportCommand implements Callable<Integer> {
     private final Holdfast root;
@@ -190,8 +191,8 @@ public final class ImportCommand implements Callable<Integer> {
         }
         Session session = root.session();
         try (ApplianceFiles files = new ApplianceFiles(file)) {
-            Api.Appliance appliance = read(session, files);
             String store = datastore.isEmpty() ? new VolumeWork(root).onlyDirectory(session) : datastore;
+            Api.Appliance appliance = read(session, files, store);
             // All is checked before the upload, which can take hours.
             List<Checked> vms = chosen(appliance).stream()
                     .map(source -> check(session, source, store))
@@ -205,14 +206,14 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private Api.Appliance read(Session session, ApplianceFiles files) {
+    private Api.Appliance read(Session session, ApplianceFiles files, String store) {
         try {
-            return files.read(session, size);
+            return files.read(session, store, size);
         } catch (IOException unreadable) {
             throw root.wrong(file + ": " + unreadable.getMessage());
         } catch (ApiException refused) {
             // The file is wrong, not the cluster.
-            throw refused.problem().code().startsWith("appliance-")
+            throw refused.problem().code().matches("(appliance|file)-.*")
                     ? root.wrong(refused.problem().detail())
                     : refused;
         }
@@ -231,6 +232,10 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private Checked check(Session session, Api.ApplianceVm source, String store) {
+        if (source.hasRefusal()) {
+            throw root.wrong(session.words().text(source.refusal()));
+        }
+        source.disks().forEach(disk -> new VolumeWork(root).requireEncryptable(disk, encryption.given() != null));
         if (drivers.wanted()) {
             if (encryption.given() != null) {
                 throw root.wrong(
@@ -277,10 +282,7 @@ public final class ImportCommand implements Callable<Integer> {
                 if (disk.file().isEmpty()) {
                     continue;
                 }
-                long length = disk.pieces().stream()
-                        .mapToLong(Api.FileStretch::length)
-                        .sum();
-                var content = new VolumeWork.Content(() -> files.open(disk.pieces()), length, disk.query());
+                var content = files.content(disk);
                 Api.NewVolume kind = new Api.NewVolume().image(false).encrypted(encryption.given());
                 Api.Volume sent = Json.parse(
                         work.send(session, content, store, vm.volumes().get(index), kind), Api.Volume::new);
@@ -309,10 +311,24 @@ public final class ImportCommand implements Callable<Integer> {
             hardware.firmware(firmware).tpm(hardware.tpm() && !firmware.equals("bios"));
         }
         hardware.setAll(devices.given());
+        if (hardware.hasTimeZone() && !hardware.windows() && !devices.given().hasTimeZone()) {
+            hardware.timeZone(null);
+        }
+        Api.NewVm body = new Api.NewVm();
+        body.setAll(source.settings());
+        if (hardware.machine().equals("pc")
+                && (hardware.tpm() || hardware.firmware().equals("secure-boot"))) {
+            hardware.machine("q35");
+            body.slots(null);
+        }
+        boolean keepsName = name == null && body.hasName();
         List<Api.Nic> cards = cards(session, source);
-        return (folder == null ? new Api.NewVm() : new Api.NewVm().folder(folder))
-                .name(Names.isDisplayName(called) ? null : called)
-                .displayName(Names.isDisplayName(displayName) ? displayName : null)
+        return (folder == null ? body : body.folder(folder))
+                .name(keepsName ? body.name() : Names.isDisplayName(called) ? null : called)
+                .displayName(
+                        Names.isDisplayName(displayName) || (keepsName && !displayName.equals(body.name()))
+                                ? displayName
+                                : null)
                 .cpuCores(cpuCores != null ? cpuCores : source.cpuCores())
                 .memoryBytes(memory != null ? root.size("--memory", memory, Bytes::ofDevice) : source.memoryBytes())
                 .nics(cards.isEmpty() ? null : cards)
@@ -345,7 +361,9 @@ public final class ImportCommand implements Callable<Integer> {
                         + String.join(", ", known));
             }
             Api.Nic former = cards.size() < there.size() ? there.get(cards.size()) : new Api.Nic();
-            Api.Nic card = new Api.Nic().network(parts[0]);
+            Api.Nic card = new Api.Nic()
+                    .network(parts[0])
+                    .connected(former.hasConnected() ? (Boolean) former.connected() : null);
             if (parts.length == 2) {
                 card.mac(parts[1]);
             } else if (former.hasMac() && !newMacs) {

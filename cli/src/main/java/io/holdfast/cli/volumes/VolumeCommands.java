@@ -199,7 +199,7 @@ public final class VolumeCommands implements Runnable {
         Session session = root.session();
         Api.NewVolume kind =
                 new Api.NewVolume().image(false).sharing(sharing.mode).encrypted(encryption.given());
-        String answer = work.send(session, VolumeWork.Content.of(file, checksum), datastore, name, kind);
+        String answer = work.sendFile(session, file, checksum, datastore, name, kind);
         return session.done(answer, "volume.sent", name);
     }
 

@@ -244,8 +244,33 @@ public record VolumeWork(Holdfast root) {
         requireReadable(file);
         Session session = root.session();
         String called = name.isEmpty() ? String.valueOf(file.getFileName()) : name;
-        String answer = send(session, Content.of(file, checksum), datastore, called, new Api.NewVolume().image(true));
+        String answer = sendFile(session, file, checksum, datastore, called, new Api.NewVolume().image(true));
         return session.done(answer, "volume.sent", called);
+    }
+
+    /** Has the manager judge a file and its neighbours first, and then sends all that the disk consists of. */
+    String sendFile(Session session, Path file, String checksum, String datastore, String called, Api.NewVolume kind)
+            throws IOException {
+        String store = datastore.isEmpty() ? onlyDirectory(session) : datastore;
+        try (ApplianceFiles files = new ApplianceFiles(file)) {
+            Api.ApplianceDisk disk = files.readDisk(session, store);
+            requireEncryptable(disk, kind.encrypted());
+            if (checksum.isEmpty()) {
+                return send(session, files.content(disk), store, called, kind);
+            }
+            if (disk.pieces().stream().anyMatch(piece -> !file.endsWith(piece.file()))) {
+                throw root.wrong("the disk " + file + " has its data in other files too; leave --checksum out");
+            }
+            return send(session, Content.of(file, checksum), store, called, kind);
+        }
+    }
+
+    /** A host would refuse it only after the upload. */
+    public void requireEncryptable(Api.ApplianceDisk disk, boolean encrypted) {
+        if (encrypted && disk.plainOnly()) {
+            throw root.wrong(disk.file() + " would lie on the storage in plain text while it is unpacked;"
+                    + " unpack it or convert it to one file first, or use vm encrypt afterwards");
+        }
     }
 
     /**

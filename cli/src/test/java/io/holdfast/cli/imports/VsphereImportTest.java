@@ -165,16 +165,6 @@ class VsphereImportTest {
     }
 
     @Test
-    void joinedFilesAreSkippedAcrossTheirEnds() throws IOException {
-        Path file = Files.writeString(folder.resolve("pieces"), "0123456789");
-        try (JoinedFiles joined =
-                new JoinedFiles(List.of(new JoinedFiles.Piece(file, 1, 3), new JoinedFiles.Piece(file, 6, 3)))) {
-            joined.skipNBytes(4);
-            assertThat(joined).hasContent("78");
-        }
-    }
-
-    @Test
     void aVmThatComesWithoutItsDriversIsNoFullSuccess() {
         manager.text(
                 "GET /imports/db", 200, JOB.replace("}", ", \"warning\": {\"text\": {\"en\": \"unknown system\"}}}"));

@@ -50,6 +50,8 @@ class TransferTest {
         Files.write(folder.resolve("disk"), bytes);
         String sum =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        manager.text(
+                "POST /imports/files/preview", 200, "{\"vms\": [{\"disks\": [{\"pieces\": [{\"file\": \"disk\"}]}]}]}");
         ready = "{\"stage\": \"ready\", \"sha256\": \"" + sum + "\"}";
     }
 
@@ -122,11 +124,21 @@ class TransferTest {
     }
 
     @Test
+    void joinedFilesAreSkippedAcrossTheirEnds() throws IOException {
+        Path file = Files.writeString(folder.resolve("pieces"), "0123456789");
+        try (JoinedFiles joined =
+                new JoinedFiles(List.of(new JoinedFiles.Piece(file, 1, 3), new JoinedFiles.Piece(file, 6, 3)))) {
+            joined.skipNBytes(4);
+            assertThat(joined).hasContent("78");
+        }
+    }
+
+    @Test
     void aBadFileIsNotSentAgain() {
         manager.text(PUT, 422, problem("file-cut-off"));
 
         assertThat(upload().exitCode()).isEqualTo(ExitCode.REFUSED);
-        assertThat(asked()).containsExactly("POST /volumes", PUT, "DELETE /volumes/new");
+        assertThat(asked()).containsExactly("POST /imports/files/preview", "POST /volumes", PUT, "DELETE /volumes/new");
     }
 
     @Test

@@ -1,12 +1,15 @@
 package io.holdfast.manager.appliances;
 
 import io.holdfast.api.Api;
-import io.holdfast.manager.volumes.Packed;
-import io.holdfast.protocol.agent.Packing;
+import io.holdfast.protocol.disk.FileKind;
+import io.holdfast.protocol.text.SavedText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,18 +17,51 @@ import org.jspecify.annotations.Nullable;
 record Appliance(Parts parts, String size, Set<String> macs) {
     static final int LARGEST_TEXT = 4 << 20;
 
-    private static final int TAR_MARK_AT = 257;
+    private static final String PACKING = "(\\.(gz|xz|bz2|zst|lzo))?";
+
+    /** Of several chosen files, one of the first kind that is among them describes the others. */
+    private static final List<Predicate<String>> DESCRIBING = Stream.concat(
+                    Stream.of("ovf", "vmx", "ova", "xva" + PACKING, "vma" + PACKING, "conf", "xml", "vmdk")
+                            .map(ending ->
+                                    Pattern.compile("(?is).*\\." + ending).asMatchPredicate()),
+                    Stream.<Predicate<String>>of(FileKind::isDiskName))
+            .toList();
 
     /**
      * @param chosen names of the caller's files; at least one
      * @param neighbours names of the files that lie beside them
      */
     Api.Appliance read(List<String> chosen, List<String> neighbours) {
+        return answer(chosen, neighbours, folder -> {
+            List<String> names = chosen.stream().map(Folder::inside).toList();
+            if (HyperV.isExport(names)) {
+                Disks disks = new Disks(parts, folder, Manifest.NONE);
+                return view(List.of(new HyperV(disks, names).machine()), disks);
+            }
+            return read(describing(chosen), folder);
+        });
+    }
+
+    /** The same for a file that is to become a volume or an image. */
+    Api.Appliance readDisk(List<String> chosen, List<String> neighbours) {
+        return answer(chosen, neighbours, folder -> {
+            String name = describing(chosen);
+            Machine machine = new Machine(stem(name));
+            machine.described = false;
+            machine.add(new Disks(parts, folder, Manifest.NONE).inFile(name, 0));
+            return new Api.Appliance()
+                    .sizes(List.of())
+                    .vms(List.of(machine.view(macs).notes(List.of())));
+        });
+    }
+
+    private Api.Appliance answer(List<String> chosen, List<String> neighbours, Function<Folder, Api.Appliance> reader) {
         List<String> all = Stream.concat(chosen.stream(), neighbours.stream())
                 .map(Folder::inside)
+                .distinct()
                 .toList();
         try {
-            return read(describing(chosen), new Folder.Loose(parts, all)).wanted(List.of());
+            return reader.apply(new Folder.Loose(parts, all)).wanted(List.of());
         } catch (Parts.Wanted more) {
             return new Api.Appliance()
                     .wanted(more.stretches.stream().map(Stretch::view).toList())
@@ -39,9 +75,11 @@ record Appliance(Parts parts, String size, Set<String> macs) {
         if (chosen.size() == 1) {
             return chosen.getFirst();
         }
-        List<String> found = Stream.of(".ovf", ".vmx", ".ova", ".vmdk")
-                .map(ending -> chosen.stream()
-                        .filter(name -> endsWith(name, ending) && !name.startsWith("._"))
+        List<String> found = DESCRIBING.stream()
+                .map(kind -> chosen.stream()
+                        .filter(name -> kind.test(name) && !name.startsWith("._"))
+                        .filter(name -> !name.contains("/")
+                                || Ovirt.DESCRIPTOR.matcher(name).matches())
                         .filter(name -> !name.matches("(?i).*-(flat|[sf]\\d{3})\\.vmdk"))
                         .sorted()
                         .toList())
@@ -49,7 +87,7 @@ record Appliance(Parts parts, String size, Set<String> macs) {
                 .findFirst()
                 .orElse(chosen);
         if (found.size() != 1) {
-            throw ApplianceText.WHICH_FILE.refusal(String.join(", ", found.subList(0, Math.min(10, found.size()))));
+            throw ApplianceText.WHICH_FILE.refusal(ApplianceText.some(found));
         }
         return found.getFirst();
     }
@@ -65,19 +103,23 @@ record Appliance(Parts parts, String size, Set<String> macs) {
 
     private Api.Appliance read(String name, Folder folder) {
         Stretch file = folder.require(name);
-        byte[] head = parts.bytes(file.part(0, Parts.HEAD));
-        String beginning = new String(head, StandardCharsets.ISO_8859_1);
-        if (Packed.isArchive(head)) {
+        boolean packed = parts.kind(file).isPacked();
+        byte[] head = parts.content(file, FileKind.HEAD_BYTES);
+        FileKind kind = packed ? FileKind.of(head) : FileKind.of(head, file.length());
+        boolean tar = new String(head, StandardCharsets.ISO_8859_1).startsWith("ustar", 257) && kind != FileKind.XVA;
+        if (kind == FileKind.ARCHIVE && !tar) {
             throw ApplianceText.ARCHIVE.refusal(name);
         }
-        if (Packed.of(head) != Packing.PACKING_NONE && name.matches("(?is).*\\.(ova|tgz|(ova|tar)\\.\\w+)")) {
+        if (packed && (tar || name.matches("(?is).*\\.(ova|tgz|(ova|tar)\\.\\w+)"))) {
             throw ApplianceText.UNPACK.refusal(name);
         }
-        if (endsWith(name, ".ova") || beginning.startsWith("ustar", TAR_MARK_AT)) {
+        if (tar || (endsWith(name, ".ova") && kind != FileKind.TEXT && kind != FileKind.XVA)) {
             Ova ova = new Ova(parts, file);
             return ovf(ova.descriptor(), ova, ova.manifest());
         }
-        if (endsWith(name, ".ovf")) {
+        boolean isText = !packed && kind == FileKind.TEXT && file.length() <= LARGEST_TEXT;
+        String text = isText ? SavedText.plain(VmwareText.of(text(name, file))) : "";
+        if (endsWith(name, ".ovf") || Ovf.isDescriptor(text)) {
             Stretch manifest = folder.file(stem(name) + (name.endsWith(".OVF") ? ".MF" : ".mf"));
             return ovf(name, folder, manifest);
         }
@@ -85,17 +127,32 @@ record Appliance(Parts parts, String size, Set<String> macs) {
             throw ApplianceText.ONE_SIZE.refusal(name);
         }
         Disks disks = new Disks(parts, folder, Manifest.NONE);
-        boolean vmx = endsWith(name, ".vmx") || endsWith(name, ".vmtx");
-        return view(List.of(vmx ? new Vmx(name, text(name, file), disks).machine() : ofDisk(name, disks)));
+        disks.use(name);
+        return view(List.of(machine(name, kind, text, disks)), disks);
     }
 
-    private static Machine ofDisk(String name, Disks disks) {
-        Machine machine = new Machine(stem(name));
-        machine.described = false;
-        machine.cpuCores = 2;
-        machine.memoryBytes = 2L << 30;
+    /** @param text empty: the file is none */
+    private Machine machine(String name, FileKind kind, String text, Disks disks) {
+        Stretch file = disks.folder().require(name);
+        if (kind == FileKind.VMA) {
+            return Proxmox.ofBackup(name, file, disks);
+        }
+        if (kind == FileKind.XVA) {
+            return new Xva(name, file, parts).machine();
+        }
+        if (endsWith(name, ".vmx") || endsWith(name, ".vmtx")) {
+            return new Vmx(name, text(name, file), disks).machine();
+        }
+        if (Libvirt.isDomain(text)) {
+            return new Libvirt(name, text(name, file), disks).machine();
+        }
+        if (Proxmox.isConfiguration(text)) {
+            return Proxmox.ofConfiguration(name, text, disks);
+        }
+        Machine machine = Machine.undescribed(stem(name));
         machine.fromKvm = name.matches("(?is).*\\.(qcow2|raw|img)(\\.(gz|xz|bz2|zst))?");
         machine.add(disks.inFile(name, 0));
+        machine.guessFirmware(parts);
         return machine;
     }
 
@@ -103,8 +160,10 @@ record Appliance(Parts parts, String size, Set<String> macs) {
         Manifest manifest = sums == null ? Manifest.NONE : new Manifest(VmwareText.of(text(name, sums)));
         byte[] descriptor = text(name, folder.require(name));
         manifest.require(name, descriptor);
-        Ovf ovf = new Ovf(name, descriptor, new Disks(parts, folder, manifest), size);
-        return view(ovf.machines()).sizes(ovf.sizes()).size(ovf.size().isEmpty() ? null : ovf.size());
+        Disks disks = new Disks(parts, folder, manifest);
+        disks.use(name);
+        Ovf ovf = new Ovf(name, descriptor, disks, size);
+        return view(ovf.machines(), disks).sizes(ovf.sizes()).size(ovf.size().isEmpty() ? null : ovf.size());
     }
 
     private byte[] text(String name, Stretch file) {
@@ -114,7 +173,12 @@ record Appliance(Parts parts, String size, Set<String> macs) {
         return parts.bytes(file);
     }
 
-    private Api.Appliance view(List<Machine> machines) {
+    private Api.Appliance view(List<Machine> machines, Disks disks) {
+        machines.forEach(machine -> machine.requireBootRecord(parts));
+        List<String> others = disks.unused(machines.getFirst().described);
+        if (!others.isEmpty()) {
+            machines.getFirst().note(ApplianceText.OTHER_FILES, ApplianceText.some(others));
+        }
         List<Api.ApplianceVm> vms =
                 machines.stream().map(machine -> machine.view(macs)).toList();
         DiskOwners.requireApart(vms);

@@ -1,5 +1,6 @@
 package io.holdfast.manager.appliances;
 
+import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Answers;
@@ -73,13 +74,18 @@ public final class ApplianceRoutes {
         List<String> neighbours = fields.texts("neighbours");
         Parts parts = new Parts(fields.objects("parts"));
         String size = fields.text("size", "");
+        boolean diskOnly = fields.flag("diskOnly", false);
+        String _ = fields.text("datastore", ""); // It has chosen the cluster.
         fields.end();
         if (files.isEmpty()) {
             throw ProblemException.about("files", ProblemText.FIELD_REQUIRED, "files");
         }
         Set<String> macs = new HashSet<>();
         state.vms().values().forEach(vm -> vm.nics().forEach(nic -> macs.add(nic.mac())));
-        Answers.json(context, new Appliance(parts, size, macs).read(files, neighbours));
+        Appliance reader = new Appliance(parts, size, macs);
+        Api.Appliance answer = diskOnly ? reader.readDisk(files, neighbours) : reader.read(files, neighbours);
+        answer.vms().forEach(new Destination(state)::fit);
+        Answers.json(context, answer);
     }
 
     private static String body(Context context) {

@@ -41,6 +41,23 @@ enum ApplianceText implements Bundled {
     BUSY,
     SHARED,
     PROCESSOR,
+    QCOW2_KIND,
+    LARGE_SECTORS,
+    LACKS_PARENT,
+    OTHER_PARENT,
+    OWN_PARENT,
+    NOT_CLOSED,
+    OUTDATED_BASE,
+    BAD_LINE,
+    BAD_VALUE,
+    CONTAINER,
+    LACKS_VOLUME,
+    WHICH_COPY,
+    ONLY_METADATA,
+    WHICH_EXPORT,
+    WHICH_CHECKPOINT,
+    PARAVIRTUAL,
+    NO_BOOT_RECORD,
     ARM64,
 
     NO_SIZE,
@@ -61,14 +78,42 @@ enum ApplianceText implements Bundled {
     UNUSED_DISK,
     PROPERTIES,
     START_ORDER,
+    OTHER_FILES,
+    UEFI_GUESSED,
+    CHIPSET,
+    NO_SECURE_BOOT,
+    NEW_SLOTS,
+    OTHER_BUS,
+    OTHER_MODEL,
+    XEN_DEVICES,
+    HYPER_V,
+    CHECKPOINTS,
+    SNAPSHOTS,
+    PENDING,
+    NOT_IN_BACKUP,
+    CLOUD_INIT,
+    FIREWALL,
+    WRITABLE,
+    OWN_KERNEL,
+    WAS_ENCRYPTED,
+    LONG_DESCRIPTION,
+    OTHER_TAGS,
+    NOT_HERE,
     SUSPENDED;
 
+    private static final int MAX_NAMED = 10;
     private static final int UNPROCESSABLE = 422;
     private static final int TOO_MANY_REQUESTS = 429;
 
     /** A stranger's file must not steer the terminal that shows its words. */
     static String printable(String text) {
         return text.replaceAll("\\p{Cc}+", " ").strip();
+    }
+
+    /** The first few of many names. */
+    static String some(List<String> names) {
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
+                + (names.size() > MAX_NAMED ? ", …" : "");
     }
 
     Api.Text note(Object... arguments) {

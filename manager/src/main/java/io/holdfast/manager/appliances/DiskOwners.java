@@ -1,6 +1,7 @@
 package io.holdfast.manager.appliances;
 
 import io.holdfast.api.Api;
+import io.holdfast.manager.volumes.UploadForm;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,10 +30,14 @@ final class DiskOwners {
                 if (!disk.pieces().isEmpty() && !ofThis.add(disk.file())) {
                     throw ApplianceText.SAME_FILE.refusal(vm.name(), disk.file());
                 }
-                if (ofAll.add(disk.file())) {
-                    disk.pieces()
-                            .forEach(piece -> owners.take(
-                                    new Stretch(piece.file(), piece.offset(), piece.length()), disk.file()));
+                // The disks of a backup are all taken out of the whole file.
+                if (ofAll.add(disk.file()) && !disk.query().contains("member=")) {
+                    // Linked clones share their parents.
+                    List<Api.FileStretch> own = disk.query().startsWith("format=" + UploadForm.CHAIN)
+                            ? List.of(disk.pieces().getLast())
+                            : disk.pieces();
+                    own.forEach(piece ->
+                            owners.take(new Stretch(piece.file(), piece.offset(), piece.length()), disk.file()));
                 }
             }
         }

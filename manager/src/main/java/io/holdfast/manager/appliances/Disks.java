@@ -4,11 +4,14 @@ import io.holdfast.api.Api;
 import io.holdfast.manager.volumes.Checksum;
 import io.holdfast.manager.volumes.Packed;
 import io.holdfast.manager.volumes.UploadForm;
+import io.holdfast.protocol.disk.FileKind;
+import io.holdfast.protocol.disk.FixedVhd;
 import io.holdfast.protocol.disk.Vmdk;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Finds the files of a disk, and says how they are uploaded. It refuses what their first bytes show to be no whole. */
-record Disks(Parts parts, Folder folder, Manifest manifest) {
+record Disks(Parts parts, Folder folder, Manifest manifest, Set<String> used) {
     private static final long MIB = 1 << 20;
 
     /** More than any datastore takes, and far from an overflow. */
@@ -28,13 +31,22 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
     private static final int LARGEST_DESCRIPTOR = 256 << 10;
     private static final int LARGEST_EMBEDDED = 16 << 10;
     private static final int CHUNKS_AT_ONCE = 64;
-    static final String QCOW2_MARK = "QFI\373";
+
+    private static final int VHD_DIFFERENCING = 4;
+    private static final int VDI_UNDO = 3;
+
+    /** A file without a mark and without whole sectors passes for a raw disk only under such a name. */
+    private static final Pattern RAW_NAME = Pattern.compile("(?is).*\\.(raw|img|iso)");
 
     private static final List<String> FIRST_EXTENTS = List.of("-flat.vmdk", "-f001.vmdk", "-s001.vmdk");
 
     /** Sectors, kind, file, and the sector in that file where it begins. */
     private static final Pattern EXTENT = Pattern.compile(
             "(?m)^\\h*+(?:RW|RDONLY|NOACCESS)\\h++(\\d{1,13})\\h++(\\w++)(?:\\h++\"([^\"\\n]*+)\"(?:\\h++(\\d{1,13}))?)?");
+
+    Disks(Parts parts, Folder folder, Manifest manifest) {
+        this(parts, folder, manifest, new HashSet<>());
+    }
 
     static Api.ApplianceDisk empty(long sizeBytes) {
         return view("", sizeBytes, List.of(), new UploadForm("", List.of(), "", ""));
@@ -53,21 +65,68 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
         return pieces.stream().mapToLong(Stretch::length).sum();
     }
 
+    /** One disk of a backup or an export, which a host takes out of the whole file. */
+    static Api.ApplianceDisk inArchive(String name, Stretch file, String format, UploadForm.Member member) {
+        if (!member.name().matches(UploadForm.Member.NAME) || member.sizeBytes() <= 0) {
+            throw ApplianceText.CUT_OFF.refusal(name);
+        }
+        UploadForm form = new UploadForm(format, List.of(), "", "", member);
+        return view(name + ": " + member.name(), member.sizeBytes(), List.of(file), form)
+                .plainOnly(true);
+    }
+
+    /** Records that a file is accounted for. */
+    void use(String name) {
+        used.add(Folder.inside(name).toLowerCase(Locale.ROOT));
+        used.add(Folder.inside(Folder.decoded(name)).toLowerCase(Locale.ROOT));
+    }
+
     /**
-     * A disk in one file, or with a descriptor.
+     * The disks in the folder that nothing has used.
+     *
+     * @param described false: descriptions count too, since they may hold the settings of the disk's VM
+     */
+    List<String> unused(boolean described) {
+        return folder.names().stream()
+                .filter(name -> !used.contains(name.toLowerCase(Locale.ROOT)))
+                .filter(name -> !name.matches("(?is)(.*/)?\\._.*|.*(\\.iso|-ctk\\.vmdk)"))
+                .filter(name -> FileKind.isDiskName(name)
+                        || name.matches("(?s)(.*/)?(vm|base)-\\d+-disk-\\d+")
+                        || (!described && name.matches("(?is).*\\.(ovf|vmx|conf|xml|vbox)")))
+                .sorted()
+                .toList();
+    }
+
+    private Stretch require(String name) {
+        use(name);
+        return folder.require(name);
+    }
+
+    /**
+     * A disk in one file, with a descriptor, or with its parents.
      *
      * @param capacity what the guest sees; 0: unknown
      */
     Api.ApplianceDisk inFile(String name, long capacity) {
-        Stretch file = folder.require(name);
+        Stretch file = require(name);
         Api.ApplianceDisk disk = inFile(name, file, capacity);
         new Snapshots(parts, folder).requireNone(name, file);
         return disk;
     }
 
+    /** A file that its description calls raw. Its guest may have written the header of any format into it. */
+    Api.ApplianceDisk inRawFile(String name, long capacity) {
+        Stretch file = require(name);
+        if (file.length() < Math.max(1, capacity)) {
+            throw ApplianceText.CUT_OFF.refusal(name);
+        }
+        new Snapshots(parts, folder).requireNone(name, file);
+        return view(name, 0, List.of(file), new UploadForm(UploadForm.RAW, List.of(), manifest.of(name), ""));
+    }
+
     private Api.ApplianceDisk inFile(String name, Stretch file, long capacity) {
-        String head = text(file.part(0, Parts.HEAD));
-        if (file.length() <= LARGEST_DESCRIPTOR && !head.startsWith(Vmdk.SPARSE_MARK) && isDescriptor(head)) {
+        FileKind kind = parts.kind(file);
+        if (file.length() <= LARGEST_DESCRIPTOR && kind == FileKind.VMDK_DESCRIPTOR) {
             return described(name, file);
         }
         if (file.length() == 0) {
@@ -75,12 +134,27 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
         }
         long told = requireWhole(name, file);
         requireEnd(name, file);
+        List<String> chain = new Layers(parts, folder).chain(name);
+        if (chain.size() > 1) {
+            List<Stretch> layers = chain.stream().map(this::require).toList();
+            requireWhole(chain.getFirst(), layers.getFirst());
+            return view(name, told, layers, form(UploadForm.CHAIN, name, "", chain, layers))
+                    .plainOnly(true);
+        }
+        Stretch data = file.part(0, Math.max(0, file.length() - FixedVhd.FOOTER_BYTES));
+        if ((kind == FileKind.PARTITIONED || kind == FileKind.UNMARKED)
+                && manifest.of(name).isEmpty()
+                && FixedVhd.isFooter(parts.bytes(file.part(data.length(), FixedVhd.FOOTER_BYTES)), file.length())) {
+            return view(name, 0, List.of(data), new UploadForm(UploadForm.RAW, List.of(), "", ""));
+        }
+        if (kind == FileKind.UNMARKED
+                && file.length() % Vmdk.SECTOR != 0
+                && !RAW_NAME.matcher(name).matches()) {
+            throw Packed.refusal(name, kind);
+        }
         UploadForm form = new UploadForm("", List.of(), manifest.of(name), "");
-        return view(name, told > 0 ? told : capacity, List.of(file), form);
-    }
-
-    private static boolean isDescriptor(String head) {
-        return head.contains(Vmdk.DESCRIPTOR_MARK) && head.indexOf(Vmdk.DESCRIPTOR_MARK) < 4;
+        return view(name, told > 0 ? told : capacity, List.of(file), form)
+                .plainOnly(kind.isPacked() || kind == FileKind.TAR ? true : null);
     }
 
     /** A file that was cut into chunks, which are numbered from 000000000. */
@@ -124,19 +198,46 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
         return String.format(Locale.ROOT, "%s.%09d", name, number);
     }
 
-    /** Returns the capacity of a VMDK or a QCOW2, else 0. The host looks deeper, when the file has come. */
+    /** Returns the capacity where the header tells it, else 0. The host looks deeper, when the file has come. */
     private long requireWhole(String name, Stretch file) {
+        FileKind content = Packed.requireDisk(name, parts.beginning(file, FileKind.HEAD_BYTES), file.length());
+        if (content == FileKind.VMDK_DELTA) {
+            throw ApplianceText.SNAPSHOT.refusal(name);
+        }
+        FileKind kind = parts.kind(file);
         byte[] head = parts.bytes(file.part(0, Vmdk.SECTOR));
-        if (Packed.isArchive(head)) {
-            throw ApplianceText.ARCHIVE.refusal(name);
-        }
-        if (head.length == Vmdk.SECTOR && text(file.part(0, 4)).equals(QCOW2_MARK)) {
-            return ByteBuffer.wrap(head).getLong(24);
-        }
-        if (head.length < Vmdk.SECTOR || !text(file.part(0, 4)).equals(Vmdk.SPARSE_MARK)) {
+        if (head.length < Vmdk.SECTOR) {
             return 0;
         }
-        ByteBuffer header = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer big = ByteBuffer.wrap(head);
+        ByteBuffer little = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
+        return switch (kind) {
+            case QCOW2 -> {
+                boolean dataFile = big.getInt(4) >= 3 && (big.getLong(72) & 4) != 0;
+                if (big.getInt(32) != 0 || dataFile) {
+                    throw ApplianceText.QCOW2_KIND.refusal(name);
+                }
+                yield big.getLong(24);
+            }
+            case VHDX -> new Layers(parts, folder).vhdx(name, file).sizeBytes();
+            case VHD -> {
+                if (big.getInt(60) == VHD_DIFFERENCING) {
+                    throw ApplianceText.SNAPSHOT.refusal(name);
+                }
+                yield big.getLong(48);
+            }
+            case VDI -> {
+                if (little.getInt(0x4c) >= VDI_UNDO) {
+                    throw ApplianceText.SNAPSHOT.refusal(name);
+                }
+                yield little.getLong(0x170);
+            }
+            case VMDK_SPARSE -> requireWholeVmdk(name, file, little);
+            default -> 0;
+        };
+    }
+
+    private long requireWholeVmdk(String name, Stretch file, ByteBuffer header) {
         String descriptor =
                 text(file.part(bytes(header.getLong(28)), Math.min(LARGEST_EMBEDDED, bytes(header.getLong(36)))));
         if (!descriptor.contains("CID")) {
@@ -182,9 +283,8 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
         if (extents.size() > UploadForm.MOST_EXTENTS) {
             throw ApplianceText.TOO_MANY.refusal(name, UploadForm.MOST_EXTENTS);
         }
-        String beside = Folder.inside(name).substring(0, Folder.inside(name).lastIndexOf('/') + 1);
         List<String> names = extents.stream()
-                .map(extent -> beside + Folder.inside(extent.group(3)))
+                .map(extent -> Folder.beside(name, extent.group(3)))
                 .toList();
         folder.ask(names);
         requireOwnData(name, names);
@@ -192,7 +292,7 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
         long capacity = 0;
         for (MatchResult extent : extents) {
             String called = names.get(pieces.size());
-            Stretch whole = folder.require(called);
+            Stretch whole = require(called);
             long length = bytes(Long.parseLong(extent.group(1)));
             long from = extent.group(4) == null ? 0 : bytes(Long.parseLong(extent.group(4)));
             Stretch piece = flat ? whole.part(from, length) : whole;
@@ -209,7 +309,11 @@ record Disks(Parts parts, Folder folder, Manifest manifest) {
             requireAllUsed(name, names, pieces);
         }
         return view(
-                name, capacity, pieces, form(flat ? UploadForm.RAW : UploadForm.SPLIT_VMDK, name, "", names, pieces));
+                        name,
+                        capacity,
+                        pieces,
+                        form(flat ? UploadForm.RAW : UploadForm.SPLIT_VMDK, name, "", names, pieces))
+                .plainOnly(flat ? null : true);
     }
 
     /** Who renames the files of a disk leaves their former names in its descriptor. */

@@ -35,6 +35,16 @@ interface Folder {
         return found;
     }
 
+    /** A file's name without its folders. */
+    static String lastPart(String path) {
+        return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+    }
+
+    /** The path of a file that lies in the same folder as another. */
+    static String beside(String other, String name) {
+        return inside(other).substring(0, inside(other).lastIndexOf('/') + 1) + inside(name);
+    }
+
     static String decoded(String name) {
         try {
             return URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8);

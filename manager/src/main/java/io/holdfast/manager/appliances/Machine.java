@@ -2,12 +2,17 @@ package io.holdfast.manager.appliances;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.inventory.NetworkAddress;
+import io.holdfast.protocol.disk.FileKind;
+import io.holdfast.protocol.disk.Vmdk;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A virtual machine as its reader finds it. What a file does not say stays as it is here. */
 final class Machine {
@@ -18,7 +23,11 @@ final class Machine {
     private static final int MOST_DISKS = 256;
     private static final int MOST_NOTES = 500;
     private static final Pattern ARM64 = Pattern.compile("(?i)^arm-|arm64|aarch64");
-    private static final Pattern OTHER_PROCESSOR = Pattern.compile("(?i)ppc64|s390x");
+    private static final Pattern OTHER_PROCESSOR =
+            Pattern.compile("(?i)ppc64|s390x|riscv|loongarch|^(ppc|sparc|mips|armv[5-7])");
+    private static final Pattern TAG = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._:=-]{0,62}");
+    private static final int MAX_TAGS = 50;
+    private static final int MAX_DESCRIPTION = 4000;
 
     /** @param mac as the file has it; empty: it names none */
     record Card(String network, String mac, boolean connected) {}
@@ -44,6 +53,20 @@ final class Machine {
     boolean tpm;
     private boolean arm;
 
+    /** What a guest of KVM had. Null: it comes from another hypervisor. */
+    @Nullable
+    KvmDevices kvm;
+
+    /** An adapter without a link comes along as such. Else it stays behind. */
+    boolean keepsDisconnected;
+
+    /** Fields of the new VM, and of its hardware, that count over all else. */
+    final Api.NewVm settings = new Api.NewVm();
+
+    final Api.NewHardware hardwareSettings = new Api.NewHardware();
+
+    private Api.@Nullable Text refusal;
+
     /** It surely has virtio drivers. */
     boolean fromKvm;
 
@@ -54,6 +77,99 @@ final class Machine {
 
     Machine(String name) {
         this.name = ApplianceText.printable(name);
+    }
+
+    /** With a proposal for what no file says. */
+    static Machine undescribed(String name) {
+        Machine machine = new Machine(name);
+        machine.described = false;
+        machine.cpuCores = 2;
+        machine.memoryBytes = 2L << 30;
+        return machine;
+    }
+
+    /** Marks it as a guest of KVM, whose reader then names its devices. */
+    KvmDevices ofKvm(boolean q35) {
+        KvmDevices devices = new KvmDevices(this, q35);
+        kvm = devices;
+        keepsDisconnected = true;
+        return devices;
+    }
+
+    List<Api.ApplianceDisk> disks() {
+        return disks;
+    }
+
+    /** It can't run here. Other VMs of its file may. */
+    void refuse(ApplianceText text, Object... arguments) {
+        refusal = refusal == null ? text.note(arguments) : refusal;
+    }
+
+    /** The manager would refuse the VM for this too, but only after the upload. */
+    void requireBootRecord(Parts parts) {
+        FirstSector first = new FirstSector(parts);
+        if (!disks.isEmpty()
+                && disks.stream()
+                        .allMatch(disk -> first.of(disk)
+                                .filter(sector -> !FileKind.hasBootRecord(sector))
+                                .isPresent())) {
+            refuse(ApplianceText.NO_BOOT_RECORD, name);
+        }
+    }
+
+    /** Where no file names them, the partition tables tell the boot disk and the firmware. */
+    void guessFirmware(Parts parts) {
+        List<byte[]> sectors =
+                parts.together(disks, disk -> new FirstSector(parts).of(disk).orElse(new byte[Vmdk.SECTOR]));
+        IntStream.range(0, disks.size())
+                .filter(position -> FirstSector.hasActivePartition(sectors.get(position)))
+                .forEach(bootOrder::add);
+        // GRUB boots a GPT disk by BIOS too, and its data disks look like those of UEFI.
+        boolean grub =
+                sectors.stream().anyMatch(sector -> new String(sector, StandardCharsets.ISO_8859_1).contains("GRUB"));
+        if (bootOrder.isEmpty() && !grub && sectors.stream().anyMatch(FirstSector::needsUefi)) {
+            firmware = UEFI;
+            note(ApplianceText.UEFI_GUESSED);
+        }
+    }
+
+    /** Takes over the words that people have written about it, as far as they fit. */
+    void describe(String description, List<String> tags) {
+        String text = description.strip();
+        if (text.length() > MAX_DESCRIPTION) {
+            note(ApplianceText.LONG_DESCRIPTION, MAX_DESCRIPTION);
+        }
+        settings.notes(text.isEmpty() ? null : text.substring(0, Math.min(text.length(), MAX_DESCRIPTION)));
+        List<String> fitting = tags.stream()
+                .filter(TAG.asMatchPredicate())
+                .distinct()
+                .limit(MAX_TAGS)
+                .toList();
+        settings.tags(fitting.isEmpty() ? null : fitting);
+        List<String> others = tags.stream()
+                .filter(tag -> !tag.isEmpty() && !fitting.contains(tag))
+                .toList();
+        if (!others.isEmpty()) {
+            note(ApplianceText.OTHER_TAGS, ApplianceText.some(others));
+        }
+    }
+
+    /** @param devices of {@code disk}, {@code cdrom} and {@code network}, in the order in which they were tried */
+    void bootFrom(List<String> devices) {
+        if (!devices.isEmpty()) {
+            hardwareSettings.bootOrder(Stream.concat(devices.stream(), Stream.of("disk"))
+                    .distinct()
+                    .toList());
+        }
+    }
+
+    /** The same in QEMU's letters, such as {@code cdn}. */
+    void bootFrom(String letters) {
+        bootFrom(letters.chars()
+                .map("cdn"::indexOf)
+                .filter(position -> position >= 0)
+                .mapToObj(List.of("disk", "cdrom", "network")::get)
+                .toList());
     }
 
     void add(Api.ApplianceDisk disk) {
@@ -84,10 +200,14 @@ final class Machine {
     }
 
     void note(ApplianceText text, Object... arguments) {
+        note(text.note(arguments));
+    }
+
+    void note(Api.Text text) {
         if (notes.size() == MOST_NOTES) {
             throw ApplianceText.TOO_MANY.refusal(name, MOST_NOTES);
         }
-        notes.add(text.note(arguments));
+        notes.add(text);
     }
 
     /** @param macs that are in use; gets those of this VM */
@@ -95,8 +215,8 @@ final class Machine {
         List<Api.Nic> nics = new ArrayList<>();
         List<Long> disconnected = new ArrayList<>();
         for (Card card : cards) {
-            if (card.connected()) {
-                nics.add(nic(card, macs));
+            if (card.connected() || keepsDisconnected) {
+                nics.add(nic(card, macs).connected(card.connected() ? null : false));
             } else {
                 disconnected.add((long) nics.size() + disconnected.size());
                 note(ApplianceText.DISCONNECTED, card.network() + (card.mac().isEmpty() ? "" : ", " + card.mac()));
@@ -135,9 +255,12 @@ final class Machine {
         }
         if (arm) {
             hardware.diskBus("virtio-scsi").nicModel("virtio");
+        } else if (kvm != null) {
+            kvm.apply(hardware);
         } else if (!fromKvm) {
             hardware.diskBus("sata").nicModel("e1000e");
         }
+        hardware.setAll(hardwareSettings);
         return new Api.ApplianceVm()
                 .name(name)
                 .described(described)
@@ -147,7 +270,9 @@ final class Machine {
                 .cards(nics)
                 .disconnectedCards(disconnected)
                 .disks(disks)
-                .notes(notes);
+                .notes(notes)
+                .settings(settings)
+                .refusal(refusal);
     }
 
     /** UEFI tries them all, and a BIOS only the first. */

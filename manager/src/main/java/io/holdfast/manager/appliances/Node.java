@@ -17,7 +17,7 @@ import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** An element of an OVF descriptor. Namespaces do not count, for programs differ in them. */
+/** An element of a description in XML. Namespaces do not count, for programs differ in them. */
 record Node(Element element) {
     private static final int DEEPEST = 100;
     private static final String DEPTH_LIMIT = "jdk.xml.maxElementDepth";
@@ -135,6 +135,15 @@ record Node(Element element) {
     /** Of a child; empty: there is none. */
     String text(String kind) {
         return child(kind).map(Node::text).orElse("");
+    }
+
+    String name() {
+        return element.getLocalName();
+    }
+
+    /** Of a child; empty: there is none. */
+    String attribute(String kind, String name) {
+        return child(kind).map(child -> child.attribute(name)).orElse("");
     }
 
     /** Empty: there is none. */

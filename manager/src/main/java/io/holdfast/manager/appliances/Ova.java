@@ -44,7 +44,7 @@ final class Ova implements Folder {
         if (found == null) {
             throw ApplianceText.NO_DESCRIPTOR.refusal(archive.file());
         }
-        folder = found.substring(0, found.lastIndexOf('/') + 1);
+        folder = Ovirt.DESCRIPTOR.matcher(found).matches() ? "" : found.substring(0, found.lastIndexOf('/') + 1);
         descriptor = found.substring(folder.length());
     }
 

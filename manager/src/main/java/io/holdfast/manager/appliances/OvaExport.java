@@ -39,6 +39,7 @@ public final class OvaExport {
     private final ClusterLoop loop;
     private final Vm vm;
     private final List<Disk> disks;
+    private final byte[] descriptor;
     private final long lastRun;
     private final MessageDigest digest;
     private final StringBuilder manifest = new StringBuilder();
@@ -63,6 +64,8 @@ public final class OvaExport {
         }
         disks.forEach(disk -> frame.keys().require(disk.keyId()));
 
+        Vm next = vm.atNextStart();
+        descriptor = OvfWriter.descriptor(next, disks, OwnSettings.write(loop.state(), next, disks));
         digest = MessageDigest.getInstance("SHA-256");
     }
 
@@ -123,7 +126,7 @@ public final class OvaExport {
         begun.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
         begun.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
         tar = begun;
-        put(vm.name() + ".ovf", OvfWriter.descriptor(vm, disks));
+        put(vm.name() + ".ovf", descriptor);
         return begun;
     }
 

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,10 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an OVF descriptor (DMTF DSP0243), with what VMware, VirtualBox and oVirt add to it. */
+/** Reads an OVF descriptor (DMTF DSP0243), with what VMware, VirtualBox, oVirt and XCP-ng add to it. */
 final class Ovf {
     private static final int MOST_VMS = 100;
     private static final int MOST_ITEMS = 1000;
+    private static final Pattern ROOT = Pattern.compile("<(\\w+:)?Envelope\\s[^<>]*dmtf\\.org/ovf");
+
+    /** Where XCP-ng has the place of a disk, and whether it boots. */
+    private static final Pattern XEN_DEVICE = Pattern.compile("\\bdevice=(\\d{1,3})");
+
     private static final Pattern POWER = Pattern.compile("bytes?\\*(2|10)\\^(\\d{1,2})");
 
     /** Controllers and graphics, which every virtual machine gets anew. */
@@ -34,6 +40,11 @@ final class Ovf {
     private final Map<String, Node> files = new HashMap<>();
 
     private final Map<String, Node> described = new LinkedHashMap<>();
+    private final Set<String> used = new HashSet<>();
+
+    /** Of oVirt, which lists each snapshot of a disk as a disk. */
+    private final Set<String> parents;
+
     private final Map<String, String> properties = new HashMap<>();
     private final List<Node> sizes;
     private final String size;
@@ -45,6 +56,11 @@ final class Ovf {
         envelope = Node.parse(file, descriptor);
         envelope.all("File").forEach(each -> files.put(each.attribute("id"), each));
         envelope.all("Disk").forEach(each -> described.put(each.attribute("diskId"), each));
+        parents = described.values().stream()
+                .filter(Ovirt::hasWritten)
+                .map(disk -> lastPart(disk.attribute("parentRef")))
+                .filter(described::containsKey)
+                .collect(Collectors.toSet());
         sizes = envelope.all("DeploymentOptionSection").stream()
                 .flatMap(section -> section.all("Configuration").stream())
                 .toList();
@@ -58,6 +74,10 @@ final class Ovf {
                     .attribute("value");
             properties.put("${" + property.attribute("key") + "}", value);
         }
+    }
+
+    static boolean isDescriptor(String text) {
+        return ROOT.matcher(text).find();
     }
 
     private String chosen(String asked) {
@@ -112,11 +132,9 @@ final class Ovf {
     }
 
     private void noteWhatIsCommon(Machine first, int count) {
-        Set<String> used = envelope.all("HostResource").stream()
-                .map(resource -> lastPart(resource.text()))
-                .collect(Collectors.toSet());
+        files.values().stream().map(Ovf::href).forEach(disks::use);
         described.forEach((id, disk) -> {
-            if (!used.contains(id)) {
+            if (!used.contains(id) && !parents.contains(id)) {
                 first.note(
                         ApplianceText.UNUSED_DISK,
                         files.get(disk.attribute("fileRef")) instanceof Node of ? href(of) : id);
@@ -155,15 +173,25 @@ final class Ovf {
                 case "4" -> machine.memoryBytes = bytes(item.text("VirtualQuantity"), item.text("AllocationUnits"), 20);
                 case "10" -> machine.cards.add(card(item, adapters, machine.cards.size()));
                 case "17", "31" -> drives.add(item);
-                default -> other(item, machine);
+                case "15", "16" -> other(item, machine);
+                // XCP-ng gives its disks the type 19.
+                default -> {
+                    if (described.containsKey(diskId(item))) {
+                        drives.add(item);
+                    } else {
+                        other(item, machine);
+                    }
+                }
             }
         }
+        drives.removeIf(drive -> parents.contains(diskId(drive)));
         Function<Item, Item> controller = controllers(items);
         drives.sort(byAddress(controller, List.copyOf(drives)));
         for (Item drive : drives) {
             machine.add(disk(drive), shared(drive, controller.apply(drive)), drive.text("backing.diskMode"));
         }
         machine.bootOrder.addAll(bootOrder(system, drives));
+        drives.forEach(drive -> used.add(diskId(drive)));
         machine.mixedBuses =
                 drives.stream().map(controller).map(Ovf::kind).distinct().count() > 1;
         machine.firmware = firmware(system);
@@ -172,14 +200,35 @@ final class Ovf {
         machine.windows = system.all("OperatingSystemSection").stream()
                 .anyMatch(os -> os.attribute("osType").startsWith("win")
                         || os.text().toLowerCase(Locale.ROOT).contains("windows"));
+        ForeignSettings settings = new ForeignSettings(machine);
+        List<Node> ofOvirt = drives.stream()
+                .map(drive -> described.get(diskId(drive)))
+                .filter(disk -> disk != null && Ovirt.hasWritten(disk))
+                .toList();
+        if (!drives.isEmpty() && ofOvirt.size() == drives.size()) {
+            Ovirt.read(
+                    machine,
+                    system,
+                    ofOvirt,
+                    items.stream().filter(item -> item.type().equals("10")).toList());
+        }
+        Xen.readOvf(machine, system, settings);
+        OwnSettings.read(file, machine, system, settings);
         OvfSettings.note(
-                machine,
+                settings,
                 envelope,
                 system,
                 items.stream()
-                        .filter(item -> item.type().matches("3|4|5|6|10|17|20|31"))
+                        .filter(item -> item.type().matches("3|4|5|6|10|17|19|20|31"))
                         .toList());
         return machine;
+    }
+
+    /** XCP-ng may name a disk only by the id of its item. */
+    private static String diskId(Item drive) {
+        return drive.type().equals("19") && drive.text("HostResource").isEmpty()
+                ? drive.id()
+                : lastPart(drive.text("HostResource"));
     }
 
     private boolean shared(Item drive, Item controller) {
@@ -189,8 +238,7 @@ final class Ovf {
     }
 
     private boolean isMarked(Item drive, String attribute) {
-        return described.get(lastPart(drive.text("HostResource"))) instanceof Node disk
-                && isTrue(disk.attribute(attribute));
+        return described.get(diskId(drive)) instanceof Node disk && isTrue(disk.attribute(attribute));
     }
 
     /** VMware has sections for it. oVirt numbers its devices, and marks a disk. */
@@ -202,7 +250,14 @@ final class Ovf {
         Stream<Item> numbered = drives.stream()
                 .filter(drive -> drive.position("BootOrder") > 0)
                 .sorted(Comparator.comparingInt(drive -> drive.position("BootOrder")));
-        return Stream.of(named, numbered, drives.stream().filter(drive -> isMarked(drive, "boot")))
+        return Stream.of(
+                        named,
+                        numbered,
+                        drives.stream()
+                                .filter(drive -> isMarked(drive, "boot")
+                                        || drive.text("Connection")
+                                                .toLowerCase(Locale.ROOT)
+                                                .contains("bootable=true")))
                 .flatMap(Function.identity())
                 .map(drives::indexOf)
                 .toList();
@@ -227,13 +282,21 @@ final class Ovf {
         List<String> kinds = drives.stream().map(kind).distinct().toList();
         return Comparator.<Item>comparingInt(drive -> kinds.indexOf(kind.apply(drive)))
                 .thenComparingInt(drive -> controller.apply(drive).position("Address"))
-                .thenComparingInt(drive -> drive.position("AddressOnParent"));
+                .thenComparingInt(drive -> drive.position("AddressOnParent"))
+                .thenComparingInt(drive -> XEN_DEVICE
+                        .matcher(drive.text("Connection"))
+                        .results()
+                        .mapToInt(device -> Integer.parseInt(device.group(1)))
+                        .findFirst()
+                        .orElse(0));
     }
 
     /** oVirt may name only sockets and their cores. */
     private long cores(Item item) {
         return item.text("VirtualQuantity").isEmpty()
-                ? (long) item.position("num_of_sockets") * item.position("cpu_per_socket")
+                ? (long) item.position("num_of_sockets")
+                        * item.position("cpu_per_socket")
+                        * Math.max(1, item.position("threads_per_cpu"))
                 : number(item.text("VirtualQuantity"));
     }
 
@@ -259,7 +322,7 @@ final class Ovf {
     /** VirtualBox has the addresses in a section of its own. */
     private static Machine.Card card(Item item, List<Node> adapters, int index) {
         Optional<Node> adapter = adapters.stream().skip(index).findFirst();
-        String mac = item.text("Address", "MACAddress");
+        String mac = item.text("MACAddress", "Address"); // oVirt's address is that on the PCI bus.
         if (mac.isEmpty()) {
             mac = adapter.map(each -> each.attribute("MACAddress")).orElse("");
         }
@@ -288,13 +351,14 @@ final class Ovf {
     }
 
     private Api.ApplianceDisk disk(Item drive) {
-        String id = lastPart(drive.text("HostResource"));
+        String id = diskId(drive);
         Node disk = described.get(id);
         if (disk == null) {
             // A disk may be named by its file.
             return inFile(files.get(id), drive.title(), 0);
         }
-        if (!disk.attribute("parentRef").isEmpty()) {
+        // The overlays of oVirt name their parents themselves.
+        if (!disk.attribute("parentRef").isEmpty() && !Ovirt.hasWritten(disk)) {
             throw ApplianceText.SNAPSHOT.refusal(id);
         }
         long capacity = bytes(disk.attribute("capacity"), disk.attribute("capacityAllocationUnits"), 0);
@@ -308,6 +372,10 @@ final class Ovf {
     private Api.ApplianceDisk inFile(@Nullable Node content, String disk, long capacity) {
         if (content == null) {
             throw ApplianceText.DISK_UNDESCRIBED.refusal(file, disk);
+        }
+        String inDomain = Ovirt.IMAGES + href(content);
+        if (disks.folder().find(href(content)) == null && disks.folder().find(inDomain) != null) {
+            return disks.inFile(inDomain, capacity);
         }
         long chunk = number(content.attribute("chunkSize"));
         return chunk > 0

@@ -25,7 +25,9 @@ final class OvfSettings {
             "Item",
             "StorageItem",
             "EthernetPortItem",
-            "BiosType");
+            "BiosType",
+            "VirtualSystemOtherConfigurationData",
+            OwnSettings.SECTION);
 
     /** The same for the fields of an item. */
     private static final Set<String> FIELDS = Set.of(
@@ -61,8 +63,7 @@ final class OvfSettings {
     private OvfSettings() {}
 
     /** @param items the devices that it keeps */
-    static void note(Machine machine, Node envelope, Node system, List<Item> items) {
-        ForeignSettings settings = new ForeignSettings(machine);
+    static void note(ForeignSettings settings, Node envelope, Node system, List<Item> items) {
         Stream.of(
                         List.of(envelope, system),
                         envelope.all("VirtualSystemCollection"),

@@ -10,14 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Describes a VM as an OVF (DMTF DSP0243), with the devices for which a guest needs no extra driver. */
+/**
+ * Describes a VM as an OVF (DMTF DSP0243). Other platforms find the devices for which a guest needs no extra driver,
+ * and Holdfast finds the real ones in its own section.
+ */
 final class OvfWriter {
     private static final String ENVELOPE = """
             <?xml version="1.0" encoding="UTF-8"?>
             <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1"
                 xmlns:rasd="http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/CIM_ResourceAllocationSettingData"
                 xmlns:vssd="http://schemas.dmtf.org/wbem/wscim/1/cim-schema/2/CIM_VirtualSystemSettingData"
-                xmlns:vmw="http://www.vmware.com/schema/ovf">
+                xmlns:vmw="http://www.vmware.com/schema/ovf" xmlns:holdfast="urn:holdfast:ovf:1">
             <References>
             %s</References>
             <DiskSection><Info>Disks</Info>
@@ -32,7 +35,9 @@ final class OvfWriter {
             %s<vmw:Config ovf:required="false" vmw:key="firmware" vmw:value="%s"/>
             <vmw:Config ovf:required="false" vmw:key="bootOptions.efiSecureBootEnabled" vmw:value="%s"/>
             </VirtualHardwareSection>
-            %s</VirtualSystem>
+            %s<holdfast:HoldfastSection ovf:required="false"><Info>The settings in Holdfast</Info>
+            <holdfast:Settings>%s</holdfast:Settings></holdfast:HoldfastSection>
+            </VirtualSystem>
             </Envelope>
             """;
     private static final String STREAM_OPTIMIZED =
@@ -55,11 +60,12 @@ final class OvfWriter {
         return vm.name() + "-" + disk.id() + ".vmdk";
     }
 
-    static byte[] descriptor(Vm vm, List<Disk> disks) {
-        return new OvfWriter(vm).write(disks).getBytes(StandardCharsets.UTF_8);
+    /** @param ownSettings what {@link OwnSettings} has written */
+    static byte[] descriptor(Vm vm, List<Disk> disks, String ownSettings) {
+        return new OvfWriter(vm).write(disks, ownSettings).getBytes(StandardCharsets.UTF_8);
     }
 
-    private String write(List<Disk> disks) {
+    private String write(List<Disk> disks, String ownSettings) {
         item("3", "Processors", "AllocationUnits", "hertz * 10^6", "VirtualQuantity", vm.cpuCores());
         item("4", "Memory", "AllocationUnits", "byte * 2^20", "VirtualQuantity", vm.memoryBytes() >> 20);
         int controller = 0;
@@ -104,7 +110,8 @@ final class OvfWriter {
                 items,
                 firmware == Hardware.Firmware.BIOS ? "bios" : "efi",
                 firmware == Hardware.Firmware.SECURE_BOOT,
-                bootOrder(disks));
+                bootOrder(disks),
+                escaped(ownSettings));
     }
 
     private String osType() {

@@ -3,6 +3,9 @@ package io.holdfast.manager.appliances;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.view.Fields;
+import io.holdfast.manager.volumes.Packed;
+import io.holdfast.protocol.disk.FileKind;
+import java.io.EOFException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What the caller has sent of its files so far. Whoever needs more ends this reading, and the caller comes again. */
@@ -86,6 +90,46 @@ final class Parts {
         if (!lacking.isEmpty()) {
             throw new Wanted(lacking);
         }
+    }
+
+    /** Applies a reader to each thing, and asks at one go for what they all lack. */
+    <T, R> List<R> together(List<T> things, Function<T, R> reader) {
+        List<R> results = new ArrayList<>();
+        List<Stretch> lacking = new ArrayList<>();
+        for (T thing : things) {
+            try {
+                results.add(reader.apply(thing));
+            } catch (Wanted more) {
+                lacking.addAll(more.stretches);
+            }
+        }
+        if (!lacking.isEmpty()) {
+            throw new Wanted(lacking);
+        }
+        return results;
+    }
+
+    /** Of the file as it is, without unpacking. */
+    FileKind kind(Stretch file) {
+        return FileKind.of(bytes(file.part(0, FileKind.HEAD_BYTES)), file.length());
+    }
+
+    /** Enough of the beginning of a file for so many bytes of its content, also if it is packed. */
+    byte[] beginning(Stretch file, int contentBytes) {
+        return bytes(file.part(0, Packed.bytesFor(kind(file), contentBytes)));
+    }
+
+    /** The first bytes of a file, unpacked; fewer where it ends. */
+    byte[] content(Stretch file, int length) {
+        return Packed.content(beginning(file, length), length);
+    }
+
+    /** @throws EOFException the file ends before these bytes do */
+    byte[] exactly(Stretch file, long offset, int length) throws EOFException {
+        if (offset < 0 || offset > file.length() - length) {
+            throw new EOFException();
+        }
+        return bytes(file.part(offset, length));
     }
 
     byte[] bytes(Stretch stretch) {

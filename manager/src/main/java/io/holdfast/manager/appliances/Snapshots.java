@@ -1,6 +1,7 @@
 package io.holdfast.manager.appliances;
 
-import java.nio.ByteBuffer;
+import io.holdfast.protocol.disk.FileKind;
+import io.holdfast.protocol.disk.Vhdx;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,15 +20,13 @@ record Snapshots(Parts parts, Folder folder) {
     /** Of so many files the beginning is read, those with the disk's name first. */
     private static final int MOST_READ = 200;
 
-    private static final Pattern DISK = Pattern.compile("(?is).*\\.(vmdk|qcow2|vhd|vdi)");
+    private static final Pattern DISK = Pattern.compile("(?is).*\\.(vmdk|qcow2|a?vhdx?|vdi)");
     private static final Pattern VMDK_PARENT = Pattern.compile("parentFileNameHint\\h*+=\\h*+\"([^\"]++)\"");
 
     /** Hyper-V's snapshots and the data of ESXi's are known by their names, which begin with that of the disk. */
     private static final Pattern SNAPSHOT_ENDING =
             Pattern.compile("(_[\\p{XDigit}-]{36})?\\.avhdx?|-\\d{6}-(delta|sesparse)\\.vmdk");
 
-    private static final int QCOW2_PARENT_AT = 8;
-    private static final int QCOW2_PARENT_LENGTH_AT = 16;
     private static final int VHD_HEADER_AT = 512;
     private static final int VHD_PARENT_AT = VHD_HEADER_AT + 64;
     private static final int VHD_PARENT_BYTES = 512;
@@ -39,16 +38,16 @@ record Snapshots(Parts parts, Folder folder) {
 
     void requireNone(String reference, Stretch disk) {
         String path = Folder.inside(reference).replaceFirst("(?i)-flat(\\.vmdk)$", "$1");
-        String name = lastPart(path);
+        String name = Folder.lastPart(path);
         String stem = Appliance.stem(name);
         // Where nobody has listed the files, the first snapshot of a VMDK is still found.
         Stream<String> guessed =
                 name.endsWith(".vmdk") ? Stream.of(Appliance.stem(path) + "-000001.vmdk") : Stream.empty();
         List<String> candidates = Stream.concat(guessed, folder.names().stream())
                 .distinct()
-                .filter(other ->
-                        lastPart(other).startsWith(stem) || DISK.matcher(other).matches())
-                .sorted(Comparator.comparing(other -> !lastPart(other).startsWith(stem)))
+                .filter(other -> Folder.lastPart(other).startsWith(stem)
+                        || DISK.matcher(other).matches())
+                .sorted(Comparator.comparing(other -> !Folder.lastPart(other).startsWith(stem)))
                 .limit(MOST_READ)
                 .toList();
         folder.ask(candidates);
@@ -58,13 +57,17 @@ record Snapshots(Parts parts, Folder folder) {
                 .map(Snapshots::head)
                 .toList());
         byte[] own = parts.bytes(head(disk));
+        boolean vhdx = FileKind.of(own) == FileKind.VHDX;
+        var _ = parts.together(
+                candidates, other -> folder.file(other) instanceof Stretch file ? parentName(file, vhdx) : "");
         for (String other : candidates) {
             if (folder.file(other) instanceof Stretch file && !file.equals(disk)) {
                 byte[] head = parts.bytes(head(file));
-                if (isNamedAsSnapshot(lastPart(other), stem)
-                        || lastPart(parentName(head)).equalsIgnoreCase(name)
+                if (isNamedAsSnapshot(Folder.lastPart(other), stem)
+                        || Folder.lastPart(parentName(file, vhdx)).equalsIgnoreCase(name)
                         || isVdiSnapshot(head, own)) {
-                    throw ApplianceText.OUTDATED.refusal(reference, other);
+                    boolean merges = vhdx || FileKind.of(head) == FileKind.QCOW2;
+                    throw (merges ? ApplianceText.OUTDATED_BASE : ApplianceText.OUTDATED).refusal(reference, other);
                 }
             }
         }
@@ -74,10 +77,6 @@ record Snapshots(Parts parts, Folder folder) {
         return file.part(0, Parts.HEAD);
     }
 
-    private static String lastPart(String path) {
-        return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
-    }
-
     private static boolean isNamedAsSnapshot(String name, String stem) {
         return name.startsWith(stem)
                 && SNAPSHOT_ENDING
@@ -85,13 +84,19 @@ record Snapshots(Parts parts, Folder folder) {
                         .matches();
     }
 
-    /** Empty: it names none. */
-    private static String parentName(byte[] head) {
+    /**
+     * Empty: it names none.
+     *
+     * @param ofVhdx only then a VHDX is read, whose parent stands far behind its beginning
+     */
+    private String parentName(Stretch file, boolean ofVhdx) {
+        byte[] head = parts.bytes(head(file));
         String text = new String(head, StandardCharsets.ISO_8859_1);
-        if (text.startsWith(Disks.QCOW2_MARK) && head.length >= QCOW2_PARENT_LENGTH_AT + Integer.BYTES) {
-            int from = Math.clamp(ByteBuffer.wrap(head).getLong(QCOW2_PARENT_AT), 0, head.length);
-            int length = Math.clamp(ByteBuffer.wrap(head).getInt(QCOW2_PARENT_LENGTH_AT), 0, head.length - from);
-            return new String(head, from, length, StandardCharsets.UTF_8);
+        if (FileKind.of(head) == FileKind.QCOW2) {
+            return Layers.backingFile(parts, file);
+        }
+        if (ofVhdx && Layers.asVhdx(parts, file) instanceof Vhdx child) {
+            return child.parentName();
         }
         if (text.startsWith("cxsparse", VHD_HEADER_AT) && head.length >= VHD_PARENT_AT + VHD_PARENT_BYTES) {
             return new String(head, VHD_PARENT_AT, VHD_PARENT_BYTES, StandardCharsets.UTF_16BE).split("\0", 2)[0];

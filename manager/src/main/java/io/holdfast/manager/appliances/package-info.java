@@ -1,6 +1,6 @@
 /**
- * The one reader of OVA, OVF, VMX and VMDK descriptors, for command line and console. The files stay with the caller,
- * who sends just the stretches that the reader asks for.
+ * The one reader of the descriptions, exports and disks of other platforms, for command line and console. The files
+ * stay with the caller, who sends just the stretches that the reader asks for.
  */
 @NullMarked
 package io.holdfast.manager.appliances;

@@ -9,6 +9,8 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.HostCpu;
+import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Tuning;
 import io.holdfast.core.inventory.Vm;
@@ -21,6 +23,7 @@ import io.holdfast.manager.view.DeviceView;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.GuestDeviceFields;
 import io.holdfast.manager.view.TuningFields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What kind of computer a VM is, as fields of a body. */
 final class HardwareFields {
+    private static final int MAX_SLOT = 255;
+
     private HardwareFields() {}
 
     /**
@@ -125,6 +130,31 @@ final class HardwareFields {
                 .filter(label -> !present.devices().passthrough().contains(label))
                 .forEach(label -> DeviceView.label(state, fields.path("passthrough"), label));
         return result;
+    }
+
+    /** The places that the body names for devices. That of a card which the VM lacks is left out. */
+    static List<Slot> slots(Fields body, List<Nic> nics) {
+        List<Slot> slots = new ArrayList<>();
+        for (Fields fields : body.objects("slots")) {
+            String device = fields.text("device");
+            if (!device.matches("(nic|disk|sata|bridge)\\d{1,3}|scsi|usb|serial|balloon")) {
+                String field = fields.path("device");
+                throw ProblemException.about(field, ProblemText.FIELD_VALUE, field, device, "nic0, disk0, scsi, …");
+            }
+            Slot slot = new Slot(
+                    device,
+                    fields.has("pci") ? fields.within("pci", 0, MAX_SLOT) : 0,
+                    fields.has("unit") ? fields.within("unit", 0, MAX_SLOT) : Slot.NO_UNIT,
+                    fields.flag("scsi", false));
+            fields.end();
+            if (!device.startsWith("nic")) {
+                slots.add(slot);
+            } else if (Integer.parseInt(device.substring(3)) < nics.size()) {
+                slots.add(slot.withDevice(
+                        nics.get(Integer.parseInt(device.substring(3))).mac()));
+            }
+        }
+        return slots;
     }
 
     /** A version that no host has would keep the VM down. */

@@ -6,36 +6,33 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.volumes.Volume;
-import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.link.AgentCommands;
 import io.holdfast.manager.link.HostCalls;
 import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.DiskContent;
 import io.holdfast.protocol.agent.Packing;
 import io.holdfast.protocol.agent.ReceiveVolume;
+import io.holdfast.protocol.agent.Wrapping;
+import io.holdfast.protocol.disk.FileKind;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PushbackInputStream;
+import java.io.SequenceInputStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a file to a host, which makes a volume of it. */
-public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn) {
-    /** For a sender of nothing but disks. */
-    public Reception(HostSessions sessions) {
-        this(sessions, (_, _) -> {});
-    }
-
+public record Reception(HostSessions sessions) {
     /** A slow storage writes out what was sent last, or the disk of another platform is made into a QCOW2. */
     private static final Duration FINISH = Duration.ofHours(24);
 
@@ -79,21 +76,49 @@ public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn)
         if (start.offset() > 0) {
             return send(state, volume, asked, start, content, sent);
         }
-        PushbackInputStream peeked = new PushbackInputStream(content, Packed.BYTES);
+        InputStream peeked = content;
         switch (form.format()) {
             case UploadForm.RAW -> asked.setRawDisk(true);
             case UploadForm.SPLIT_VMDK -> asked.addAllExtentBytes(form.pieces());
+            case UploadForm.CHAIN -> asked.setWrapping(Wrapping.WRAPPING_CHAIN).addAllExtentBytes(form.pieces());
             default -> {
-                byte[] beginning = peeked.readNBytes(Packed.BYTES);
-                peeked.unread(beginning);
-                if (Packed.isArchive(beginning)) {
-                    warn.accept(volume.id(), Words.of(ProblemException.of(ProblemText.FILE_ARCHIVE, volume.name())));
-                }
-                asked.setPacking(Packed.of(beginning));
+                byte[] beginning = beginning(content);
+                peeked = new SequenceInputStream(new ByteArrayInputStream(beginning), content);
+                describe(asked, form, beginning, volume.name());
             }
         }
         InputStream checked = ofPieces.guardingPieces(peeked, size, form.pieces(), volume.name());
         return send(state, volume, asked, start, ofAll.guarding(checked, size, volume.name()), sent);
+    }
+
+    /** As much as tells what the file holds. */
+    private static byte[] beginning(InputStream content) throws IOException {
+        byte[] head = content.readNBytes(FileKind.HEAD_BYTES);
+        byte[] beginning = Arrays.copyOf(head, Packed.bytesFor(FileKind.of(head), head.length));
+        int more = content.readNBytes(beginning, head.length, beginning.length - head.length);
+        return Arrays.copyOf(beginning, head.length + more);
+    }
+
+    /** Tells the host how to get at the disk, or refuses a file that holds none. */
+    private static void describe(ReceiveVolume.Builder asked, UploadForm form, byte[] beginning, String name) {
+        asked.setPacking(Packed.packing(FileKind.of(beginning)));
+        if (form.member() instanceof UploadForm.Member member) {
+            asked.setWrapping(form.format().equals(UploadForm.VMA) ? Wrapping.WRAPPING_VMA : Wrapping.WRAPPING_XVA)
+                    .setMember(member.name())
+                    .setMemberSizeBytes(member.sizeBytes());
+        } else if (Packed.requireDisk(name, beginning, asked.getSizeBytes()) == FileKind.TAR) {
+            asked.setWrapping(Wrapping.WRAPPING_TAR);
+        }
+    }
+
+    /** An agent that would misread the bytes does not know their command. */
+    private static Command.Builder command(ReceiveVolume.Builder asked) {
+        if (asked.getWrapping() != Wrapping.WRAPPING_NONE) {
+            return Command.newBuilder().setReceiveWrappedVolume(asked);
+        }
+        return asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0
+                ? Command.newBuilder().setReceiveVolume(asked)
+                : Command.newBuilder().setReceivePackedVolume(asked);
     }
 
     private Request.FinishVolume send(
@@ -113,9 +138,7 @@ public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn)
         asked.setDatastore(AgentCommands.datastore(datastore))
                 .setFile(volume.file())
                 .setShared(volume.format().shared());
-        Command.Builder command = asked.getPacking() == Packing.PACKING_NONE && asked.getExtentBytesCount() == 0
-                ? Command.newBuilder().setReceiveVolume(asked)
-                : Command.newBuilder().setReceivePackedVolume(asked);
+        Command.Builder command = command(asked);
         try {
             HostSessions.Session session = sessions.open(host.id().value(), state.epoch(), command);
             try {
@@ -147,6 +170,13 @@ public record Reception(HostSessions sessions, BiConsumer<VolumeId, Words> warn)
             case "needs-parent" -> ProblemException.of(ProblemText.FILE_NEEDS_PARENT, volume.name());
             case "needs-others" -> ProblemException.of(ProblemText.FILE_NEEDS_OTHERS, volume.name());
             case "checksum" -> new Checksum("checksum", asked.getChecksum()).differs(volume.name(), said);
+            case "no-disk" ->
+                Packed.refusal(
+                        volume.name(),
+                        Stream.of(FileKind.values())
+                                .filter(kind -> kind.name().equals(said))
+                                .findFirst()
+                                .orElse(FileKind.OTHER_FILE));
             case "piece-checksum" -> ProblemException.of(ProblemText.PIECE_DIFFERS, volume.name());
             default -> ProblemException.of(ProblemText.VOLUME_FAILED, volume.name(), host.name(), said);
         };

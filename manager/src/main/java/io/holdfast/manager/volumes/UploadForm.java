@@ -10,16 +10,33 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the query of an upload says of its bytes.
  *
- * @param format {@link #RAW}, {@link #SPLIT_VMDK}, or empty: the first bytes tell
+ * @param format one of the constants, or empty: the first bytes tell
  * @param pieces the lengths of the files that were joined; none: it is one file
  * @param checksum of all bytes; empty: unknown
  * @param piecesChecksum of the pieces' own checksums, one after the other; empty: unknown
+ * @param member of {@link #VMA} and {@link #XVA}; else null
  */
-public record UploadForm(String format, List<Long> pieces, String checksum, String piecesChecksum) {
+public record UploadForm(
+        String format,
+        List<Long> pieces,
+        String checksum,
+        String piecesChecksum,
+        @Nullable Member member) {
+    /** One disk of an archive, with the size that its guest sees. */
+    public record Member(String name, long sizeBytes) {
+        public static final String NAME = "[\\w:.-]{1,64}";
+    }
+
+    /** The pieces are a base disk and its overlays, oldest first. */
+    public static final String CHAIN = "chain";
+
+    public static final String VMA = "vma";
+    public static final String XVA = "xva";
     public static final String RAW = "raw";
     public static final String SPLIT_VMDK = "split-vmdk";
 
@@ -30,6 +47,11 @@ public record UploadForm(String format, List<Long> pieces, String checksum, Stri
 
     private static final Pattern PIECES = Pattern.compile("(?:([1-9]\\d{0,3})x)?([1-9]\\d{0,13})");
 
+    /** Of bytes that hold one disk. */
+    public UploadForm(String format, List<Long> pieces, String checksum, String piecesChecksum) {
+        this(format, pieces, checksum, piecesChecksum, null);
+    }
+
     /** One file of any format. */
     static UploadForm whole(String checksum) {
         return new UploadForm("", List.of(), checksum, "");
@@ -38,19 +60,34 @@ public record UploadForm(String format, List<Long> pieces, String checksum, Stri
     /** @throws ProblemException the query does not fit a body of this size */
     static UploadForm of(Context context, long size) {
         String format = parameter(context, "format");
-        if (!List.of("", RAW, SPLIT_VMDK).contains(format)) {
-            throw ProblemException.about("format", ProblemText.FIELD_VALUE, "format", format, RAW + ", " + SPLIT_VMDK);
+        List<String> formats = List.of(RAW, SPLIT_VMDK, CHAIN, VMA, XVA);
+        if (!format.isEmpty() && !formats.contains(format)) {
+            throw ProblemException.about(
+                    "format", ProblemText.FIELD_VALUE, "format", format, String.join(", ", formats));
         }
         String lengths = parameter(context, "pieces");
         List<Long> pieces = lengths.isEmpty() ? List.of() : lengths(lengths);
         String piecesChecksum = parameter(context, "piecesChecksum");
-        boolean split = format.equals(SPLIT_VMDK);
+        boolean split = format.equals(SPLIT_VMDK) || format.equals(CHAIN);
         if ((split || !lengths.isEmpty() || !piecesChecksum.isEmpty())
                 && (pieces.stream().mapToLong(Long::longValue).sum() != size
                         || (split && pieces.size() > MOST_EXTENTS))) {
             throw ProblemException.about("pieces", ProblemText.UPLOAD_PIECES);
         }
-        return new UploadForm(format, pieces, parameter(context, "checksum"), piecesChecksum);
+        Member member = format.equals(VMA) || format.equals(XVA) ? member(context) : null;
+        return new UploadForm(format, pieces, parameter(context, "checksum"), piecesChecksum, member);
+    }
+
+    private static Member member(Context context) {
+        String name = parameter(context, "member");
+        if (!name.matches(Member.NAME)) {
+            throw ProblemException.about("member", ProblemText.FIELD_VALUE, "member", name, "drive-scsi0, Ref:7, …");
+        }
+        String size = parameter(context, "memberBytes");
+        if (!size.matches("[1-9]\\d{0,14}")) {
+            throw ProblemException.about("memberBytes", ProblemText.FIELD_VALUE, "memberBytes", size, "1, 2, 3, …");
+        }
+        return new Member(name, Long.parseLong(size));
     }
 
     /** The byte of the file with which the body begins; -1: none is named, so the upload can't be resumed. */
@@ -89,7 +126,11 @@ public record UploadForm(String format, List<Long> pieces, String checksum, Stri
             lengths.add((to - from == 1 ? "" : to - from + "x") + pieces.get(from));
         }
         List<String> all = List.of(
-                "format=" + format, "pieces=" + lengths, "checksum=" + checksum, "piecesChecksum=" + piecesChecksum);
+                "format=" + format,
+                "pieces=" + lengths,
+                "checksum=" + checksum,
+                "piecesChecksum=" + piecesChecksum,
+                "member=" + (member == null ? "" : member.name() + "&memberBytes=" + member.sizeBytes()));
         return String.join("&", all.stream().filter(each -> !each.endsWith("=")).toList());
     }
 }

@@ -25,7 +25,6 @@ import io.holdfast.manager.link.HostSessions;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
 import io.holdfast.manager.problem.TemplateProblem;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.work.StandingAlarms;
 import io.holdfast.manager.work.Workers;
 import io.holdfast.protocol.agent.Command;
@@ -67,7 +66,6 @@ public final class VolumeMaker {
     private final HostSessions sessions;
     private final HostCalls calls;
     private final Map<VolumeId, Work> works = new ConcurrentHashMap<>();
-    private final Map<VolumeId, Words> warnings = new ConcurrentHashMap<>();
 
     private final Restorer restorer;
     private final RemoteOverlays remotes;
@@ -340,18 +338,7 @@ public final class VolumeMaker {
 
     /** Takes uploads and fetched files in. */
     Reception reception() {
-        return new Reception(sessions, (volume, warning) -> {
-            warnings.keySet()
-                    .removeIf(id -> clusters.states().stream()
-                            .noneMatch(state -> state.volumes().containsKey(id)));
-            warnings.put(volume, warning);
-        });
-    }
-
-    /** Of the file that this process has received for it; null: none. */
-    @Nullable
-    Words warning(Volume volume) {
-        return warnings.get(volume.id());
+        return new Reception(sessions);
     }
 
     private Request.FinishVolume downloaded(State state, Volume volume, Volume.Source.Download download, Work work)

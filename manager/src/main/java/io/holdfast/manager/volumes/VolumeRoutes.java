@@ -31,7 +31,6 @@ import io.holdfast.manager.http.WriteRequest;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
-import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.tasks.Task;
 import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.Tasks;
@@ -423,8 +422,7 @@ public final class VolumeRoutes {
 
     private Api.Volume view(State state, Volume volume) {
         if (volume.source() == null) {
-            return VolumeView.volume(state, volume, null)
-                    .warnings(maker.warning(volume) instanceof Words warning ? List.of(warning.text()) : null);
+            return VolumeView.volume(state, volume, null);
         }
         VolumeMaker.Progress made = maker.progress(state, volume);
         Api.Volume.Progress progress = new Api.Volume.Progress()

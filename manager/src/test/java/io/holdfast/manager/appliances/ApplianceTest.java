@@ -4,35 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.api.Api;
-import io.holdfast.manager.view.Fields;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of other platforms are read as they are written, and believed in nothing. */
-class ApplianceTest {
+class ApplianceTest extends CallersFolder {
     private static final String FILES = "<File id='f' href='a.raw'/><Disk diskId='d' fileRef='f'/>";
     private static final String DISK = item(17, "HostResource", "ovf:/disk/d");
     private static final String MAC = "00:50:56:01:02:03";
-
-    @TempDir
-    Path folder;
-
-    private final Set<String> macsInUse = new HashSet<>();
 
     @BeforeEach
     void makeDisk() throws IOException {
@@ -48,74 +35,8 @@ class ApplianceTest {
         return item + "</Item>";
     }
 
-    private void write(String name, String text) throws IOException {
-        Files.writeString(folder.resolve(name), text);
-    }
-
     private void describe(String sections, String system) throws IOException {
         write("a.ovf", "<Envelope>" + sections + "<VirtualSystem id='vm'>" + system + "</VirtualSystem></Envelope>");
-    }
-
-    private void shell(String script) throws Exception {
-        Process shell = new ProcessBuilder("sh", "-ec", script)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(shell.waitFor()).as(said).isZero();
-    }
-
-    /** As a client does it. */
-    private Api.Appliance read(String size, String... chosen) throws IOException {
-        List<Api.FilePart> sent = new ArrayList<>();
-        List<String> neighbours = List.of(folder.toFile().list());
-        while (true) {
-            String body = new Api.PreviewApplianceRequest().parts(sent).toString();
-            Parts parts = new Parts(Fields.of(body).objects("parts"));
-            Api.Appliance answer =
-                    new Appliance(parts, size, new HashSet<>(macsInUse)).read(List.of(chosen), neighbours);
-            if (answer.wanted().isEmpty()) {
-                return answer;
-            }
-            for (Api.FileStretch wanted : answer.wanted()) {
-                Path file = folder.resolve(wanted.file());
-                assertThat(file.normalize()).startsWithRaw(folder);
-                Api.FilePart part = new Api.FilePart().file(wanted.file());
-                sent.add(
-                        Files.isRegularFile(file)
-                                ? part.sizeBytes(Files.size(file))
-                                        .offset(wanted.offset())
-                                        .data(Base64.getEncoder().encodeToString(bytes(wanted)))
-                                : part);
-            }
-        }
-    }
-
-    private byte[] bytes(Api.FileStretch stretch) throws IOException {
-        byte[] all = Files.readAllBytes(folder.resolve(stretch.file()));
-        return Arrays.copyOfRange(
-                all, (int) stretch.offset(), (int) Math.min(all.length, stretch.offset() + stretch.length()));
-    }
-
-    private Api.ApplianceVm vm(String... chosen) throws IOException {
-        return read("", chosen).vms().getFirst();
-    }
-
-    private String content(Api.ApplianceDisk disk) throws IOException {
-        StringBuilder content = new StringBuilder();
-        for (Api.FileStretch piece : disk.pieces()) {
-            content.append(new String(bytes(piece), StandardCharsets.ISO_8859_1));
-        }
-        return content.toString();
-    }
-
-    private static String notes(Api.ApplianceVm vm) {
-        return String.join(
-                " ", vm.notes().stream().map(note -> note.text().en()).toList());
-    }
-
-    private void refused(String file, String why) {
-        assertThatThrownBy(() -> vm(file)).hasMessageContaining(why);
     }
 
     @ParameterizedTest
@@ -521,6 +442,8 @@ class ApplianceTest {
                 "serial0.fileType=pipe",
                 "vhv.enable=FALSE",
                 "cleanShutdown=TRUE");
+        assertThat(notes(vm("a.vmx"))).isEqualTo("These files lie beside it, and are not imported: a.raw.");
+        Files.delete(folder.resolve("a.raw"));
         assertThat(notes(vm("a.vmx"))).isEmpty();
     }
 }

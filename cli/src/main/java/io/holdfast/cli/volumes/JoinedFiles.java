@@ -1,4 +1,4 @@
-package io.holdfast.cli.imports;
+package io.holdfast.cli.volumes;
 
 import java.io.IOException;
 import java.io.InputStream;

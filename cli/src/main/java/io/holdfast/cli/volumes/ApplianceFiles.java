@@ -1,4 +1,4 @@
-package io.holdfast.cli.imports;
+package io.holdfast.cli.volumes;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -22,8 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files of an appliance on this machine. The manager reads them, by asking for one stretch after the other. */
-final class ApplianceFiles implements AutoCloseable {
+public final class ApplianceFiles implements AutoCloseable {
     private static final int MOST_NEIGHBOURS = 10_000;
+    private static final int SUBFOLDER_LEVELS = 3;
 
     private Path folder;
     private List<String> chosen;
@@ -31,7 +33,7 @@ final class ApplianceFiles implements AutoCloseable {
     /** The folder into which an archive was unpacked. */
     private @Nullable Path made;
 
-    ApplianceFiles(Path given) throws IOException {
+    public ApplianceFiles(Path given) throws IOException {
         Path whole = given.toAbsolutePath().normalize();
         if (Files.isDirectory(whole)) {
             folder = whole;
@@ -42,40 +44,63 @@ final class ApplianceFiles implements AutoCloseable {
         }
     }
 
+    /** Hyper-V and oVirt keep their disks in subfolders. */
     private static List<String> names(Path folder) throws IOException {
-        try (Stream<Path> all = Files.list(folder)) {
-            List<String> names = all.filter(Files::isRegularFile)
-                    .map(file -> String.valueOf(file.getFileName()))
-                    .toList();
-            if (names.isEmpty()) {
-                throw new IOException("there is no file in " + folder);
+        List<String> names = new ArrayList<>();
+        collect(folder, "", SUBFOLDER_LEVELS, names);
+        if (names.isEmpty()) {
+            throw new IOException("there is no file in " + folder);
+        }
+        return names;
+    }
+
+    private static void collect(Path place, String prefix, int levels, List<String> names) throws IOException {
+        List<Path> entries;
+        try (Stream<Path> all = Files.list(place)) {
+            entries = all.filter(Files::isReadable).sorted().toList();
+        }
+        entries.stream()
+                .filter(Files::isRegularFile)
+                .limit(MOST_NEIGHBOURS - names.size())
+                .forEach(file -> names.add(prefix + file.getFileName()));
+        for (Path entry : entries) {
+            if (levels > 0 && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                collect(entry, prefix + entry.getFileName() + "/", levels - 1, names);
             }
-            return names;
         }
     }
 
     /** @param size empty: the default one */
-    Api.Appliance read(Session session, String size) throws IOException {
+    public Api.Appliance read(Session session, String datastore, String size) throws IOException {
+        var question = new Api.PreviewApplianceRequest().datastore(datastore).size(size);
         try {
-            return converse(session, size);
+            return converse(session, question);
         } catch (ApiException refused) {
-            if (!refused.problem().code().equals("appliance-unpack") || chosen.size() > 1) {
+            if (!refused.problem().code().matches("appliance-(unpack|no-descriptor)") || chosen.size() > 1) {
                 throw refused;
             }
             unpack(session);
-            return converse(session, size);
+            return converse(session, question);
         }
     }
 
-    private Api.Appliance converse(Session session, String size) throws IOException {
+    /** Has the manager judge a file that is to become a volume or an image. */
+    Api.ApplianceDisk readDisk(Session session, String datastore) throws IOException {
+        var question = new Api.PreviewApplianceRequest().datastore(datastore).diskOnly(true);
+        return converse(session, question).vms().getFirst().disks().getFirst();
+    }
+
+    /** What is uploaded for a disk. */
+    public VolumeWork.Content content(Api.ApplianceDisk disk) {
+        long length = disk.pieces().stream().mapToLong(Api.FileStretch::length).sum();
+        return new VolumeWork.Content(() -> open(disk.pieces()), length, disk.query());
+    }
+
+    private Api.Appliance converse(Session session, Api.PreviewApplianceRequest question) throws IOException {
         List<Api.FilePart> parts = new ArrayList<>();
         List<String> neighbours = neighbours();
         while (true) {
-            var question = new Api.PreviewApplianceRequest()
-                    .files(chosen)
-                    .neighbours(neighbours)
-                    .size(size)
-                    .parts(parts);
+            question.files(chosen).neighbours(neighbours).parts(parts);
             Api.Appliance answer =
                     Json.parse(session.api().post(ApiClient.APPLIANCE, question.json()), Api.Appliance::new);
             if (answer.wanted().isEmpty()) {
@@ -129,7 +154,7 @@ final class ApplianceFiles implements AutoCloseable {
         return there && (made == null || file.toRealPath().startsWith(made.toRealPath())) ? file : null;
     }
 
-    InputStream open(List<Api.FileStretch> pieces) throws IOException {
+    private InputStream open(List<Api.FileStretch> pieces) throws IOException {
         List<JoinedFiles.Piece> found = new ArrayList<>();
         for (Api.FileStretch piece : pieces) {
             Path file = file(piece.file());
