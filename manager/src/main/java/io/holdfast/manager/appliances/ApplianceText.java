@@ -52,6 +52,7 @@ enum ApplianceText implements Bundled {
     BAD_VALUE,
     CONTAINER,
     LACKS_VOLUME,
+    LACKS_COPY,
     WHICH_COPY,
     ONLY_METADATA,
     WHICH_EXPORT,

@@ -168,14 +168,19 @@ final class Libvirt {
             bootPosition(drive).ifPresent(order -> bootDevices.put(order, drive.attribute("device")));
             return;
         }
-        if (source.isEmpty() || !drive.all("encryption", "slices").isEmpty()) {
-            throw ApplianceText.QCOW2_KIND.refusal(source.isEmpty() ? target : source);
+        boolean indirect =
+                source.isEmpty() || !drive.all("encryption", "slices").isEmpty();
+        String copy = target + ".qcow2";
+        if (indirect && disks.folder().find(copy) == null) {
+            throw ApplianceText.LACKS_COPY.refusal(target, copy);
         }
         bootPosition(drive).ifPresent(order -> {
             bootDevices.put(order, "disk");
             bootDisks.put(order, machine.disks().size());
         });
-        Api.ApplianceDisk disk = disk(source, drive.attribute("driver", "type").equals("raw"));
+        Api.ApplianceDisk disk = indirect
+                ? disks.inFile(copy, 0)
+                : disk(source, drive.attribute("driver", "type").equals("raw"));
         machine.add(
                 disk,
                 drive.child("shareable").isPresent(),

@@ -201,6 +201,11 @@ class OtherPlatformsTest extends CallersFolder {
                 .doesNotContain("beside");
         assertThat(vm.hasRefusal()).isFalse();
 
+        shell("sed -i 's,<target dev=.vda./>,&<encryption/>,' web.xml");
+        refused("web.xml", "beside the XML as vda.qcow2");
+        shell("mv data vda.qcow2");
+        assertThat(vm("web.xml").disks().getFirst().sizeBytes()).isEqualTo(1L << 30);
+
         shell("rm base.img");
         refused("web.xml", "needs its parent /var/lib/libvirt/images/base.img");
     }
