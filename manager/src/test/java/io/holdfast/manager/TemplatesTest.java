@@ -312,11 +312,15 @@ class TemplatesTest {
         until(() -> manager.post("/vms/b/actions/start", "").status() == 202);
         until(() -> get("/vms/b/customization").toString().contains("is being customized"));
         assertThat(agents.guestCommands).isEmpty();
+        assertThat(connected("b")).as("it has the address of its original").isFalse();
 
         cluster.guestsAnswer();
         awaitCustomization("b", "done");
         agents.advance(Duration.ofSeconds(5));
-        assertThat(agents.guestCommands).hasSize(1);
+        assertThat(agents.guestCommands)
+                .extracting(command -> command.get(2).startsWith("links=down"))
+                .containsExactly(true, false);
+        assertThat(connected("b")).isTrue();
         assertThat(agents.guestCommands.element())
                 .endsWith("web7", "example.com", mac, "192.0.2.7/24", "192.0.2.1", "192.0.2.2");
         assertThat(get("/alarms").toString()).doesNotContain(ALARM);
@@ -326,8 +330,24 @@ class TemplatesTest {
         start("c");
         awaitCustomization("c", "failed");
         until(() -> get("/alarms").toString().contains("netplan"));
+        assertThat(connected("c")).isFalse();
         send(204, "DELETE", "/vms/c/customization", "");
+        assertThat(connected("c")).isTrue();
         until(() -> !get("/alarms").toString().contains(ALARM));
+
+        deploy(201, "e", "");
+        send(204, "DELETE", "/vms/e/customization", "");
+        assertThat(connected("e")).as("dismissed before its start").isTrue();
+
+        agents.guestExitCode = 0;
+        send(201, "POST", "/vms", "{'name': 'd', 'template': 'golden', 'disconnected': true, 'customization': {}}");
+        start("d");
+        awaitCustomization("d", "done");
+        assertThat(connected("d")).as("as it was asked for").isFalse();
+    }
+
+    private boolean connected(String vm) {
+        return get("/vms/" + vm).at("/nics/0/connected").asBoolean();
     }
 
     private String answer(String path) throws XPathExpressionException {
@@ -441,11 +461,12 @@ class TemplatesTest {
         start("b");
         cluster.guestsAnswer();
         awaitCustomization("b", "done");
+        agents.guestCommands.clear();
         finish("/vms/b/snapshots", "{\"name\": \"later\"}");
         finish("/vms/b/snapshots/later/actions/revert?restart=true", "");
         agents.advance(Duration.ofSeconds(5));
         awaitCustomization("b", "done");
-        assertThat(agents.guestCommands).hasSize(1);
+        assertThat(agents.guestCommands).isEmpty();
         finish("/vms/b/snapshots/fresh/actions/revert?restart=true", "");
     }
 
@@ -457,6 +478,8 @@ class TemplatesTest {
         awaitCustomization("b", "done");
         agents.advance(Duration.ofSeconds(5));
         assertThat(agents.guestCommands).hasSize(2);
+        assertThat(agents.guestCommands.element().get(2)).startsWith("links=down");
+        assertThat(connected("b")).isTrue();
     }
 
     @Test

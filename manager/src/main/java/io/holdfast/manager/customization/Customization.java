@@ -1,7 +1,12 @@
 package io.holdfast.manager.customization;
 
+import io.holdfast.core.inventory.NetworkAddress;
+import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.problem.Words;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param iso holds the answer file for Windows; null: there is none, or it is deleted
  * @param sinceMillis when it came to its stage, by the wall clock
  * @param failure why it has failed; null: it has not
+ * @param heldLinks the MAC addresses of the adapters that are connected only when the guest has its own addresses
  */
 public record Customization(
         boolean windows,
@@ -21,7 +27,8 @@ public record Customization(
         @Nullable VolumeId iso,
         Stage stage,
         long sinceMillis,
-        @Nullable Words failure) {
+        @Nullable Words failure,
+        List<String> heldLinks) {
     /** The first leads to the others. A failure can be dismissed, and a revert can undo a success. */
     public enum Stage {
         WAITING,
@@ -31,7 +38,32 @@ public record Customization(
     }
 
     public Customization withIso(@Nullable VolumeId other) {
-        return new Customization(windows, hostName, domain, address, other, stage, sinceMillis, failure);
+        return new Customization(windows, hostName, domain, address, other, stage, sinceMillis, failure, heldLinks);
+    }
+
+    /** For this VM, whose connected adapters are stored as disconnected. */
+    public Customization holdingLinksOf(Vm vm) {
+        List<String> macs = vm.nics().stream()
+                .filter(Nic::connected)
+                .map(nic -> NetworkAddress.mac(nic.mac()))
+                .filter(Objects::nonNull)
+                .toList();
+        return new Customization(windows, hostName, domain, address, iso, stage, sinceMillis, failure, macs);
+    }
+
+    /** This VM as it will be, with its held adapters connected. */
+    public Vm withLinks(Vm vm) {
+        return vm.withNics(vm.nics().stream()
+                .map(nic -> nic.withConnected(
+                        nic.connected() || heldLinks.contains(String.valueOf(NetworkAddress.mac(nic.mac())))))
+                .toList());
+    }
+
+    /** The held adapters that this VM still has, with a link or without one. */
+    List<Nic> heldAdapters(Vm vm, boolean connected) {
+        return vm.nics().stream()
+                .filter(nic -> nic.connected() == connected && heldLinks.contains(nic.mac()))
+                .toList();
     }
 
     /** The guest may still have the name and address of what it was copied from. */
@@ -40,6 +72,6 @@ public record Customization(
     }
 
     Customization at(Stage next, long wallMillis, @Nullable Words why) {
-        return new Customization(windows, hostName, domain, address, iso, next, wallMillis, why);
+        return new Customization(windows, hostName, domain, address, iso, next, wallMillis, why, heldLinks);
     }
 }

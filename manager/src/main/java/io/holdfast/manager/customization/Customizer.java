@@ -73,6 +73,7 @@ public final class Customizer {
     private final Jobs<HostId> scripts;
 
     private final Jobs<VmId> removals;
+    private final Jobs<VmId> disconnections;
     private final Map<VmId, Watch> watches = new ConcurrentHashMap<>();
 
     /** What this process has seen of a VM. */
@@ -95,6 +96,7 @@ public final class Customizer {
         alarms = frame.alarms().standing();
         scripts = frame.workers().jobs("guest-customization");
         removals = frame.workers().jobs("answer-file-removal");
+        disconnections = frame.workers().jobs("reverted-guest-links");
     }
 
     public static Customizer add(Frame frame, RunChanges runs) {
@@ -121,6 +123,14 @@ public final class Customizer {
 
     public boolean unfinished(VmId vm) {
         return find(vm).filter(Customization::unfinished).isPresent();
+    }
+
+    /** This VM with the links that it has after its customization. */
+    public Vm withLinks(Vm vm) {
+        return find(vm.id())
+                .filter(Customization::unfinished)
+                .map(wanted -> wanted.withLinks(vm))
+                .orElse(vm);
     }
 
     private Optional<Customization> find(VmId vm) {
@@ -206,6 +216,11 @@ public final class Customizer {
                 .filter(revert -> undoes(state, revert.task(), vm, done))
                 .toList();
         if (undoing.stream().anyMatch(TaskStatus::over)) {
+            if (state.vms().get(vm) instanceof Vm reverted
+                    && !done.heldAdapters(reverted, true).isEmpty()) {
+                disconnect(vm, done);
+                return;
+            }
             Customization next = done.windows()
                     ? done.at(Stage.FAILED, frame.wallMillis(), CustomizationText.REVERTED.of())
                     : done.at(Stage.WAITING, frame.wallMillis(), null);
@@ -217,6 +232,17 @@ public final class Customizer {
                         .noneMatch(each -> each.vm().equals(vm) && precedes(each, done))) {
             forget(vm);
         }
+    }
+
+    /** The guest boots with the addresses of its original again. */
+    private void disconnect(VmId vm, Customization done) {
+        disconnections.begin(vm, () -> {
+            try {
+                setLinks(vm, done, false);
+            } catch (ProblemException later) {
+                LOG.info("The adapters of {} are disconnected later: {}", vm, later.getMessage());
+            }
+        });
     }
 
     /** A task that a wrong clock has dated ahead would undo each success again. */
@@ -270,13 +296,30 @@ public final class Customizer {
         CommandResult answer = frame.calls()
                 .answer(state, run.host(), Command.newBuilder().setProbeGuest(script), SCRIPT_LIMIT.plusSeconds(10));
         if (answer != null && answer.getOutcome() == Outcome.DONE) {
-            end(vm.id(), null);
+            if (wanted.heldAdapters(vm, false).isEmpty()) {
+                end(vm.id(), null);
+                return;
+            }
+            // The script's next run brings the new settings into use, and checks them.
+            try {
+                setLinks(vm.id(), wanted, true);
+            } catch (ProblemException later) {
+                watch.lastAnswer = String.valueOf(later.getMessage());
+            }
             return;
         }
         watch.lastAnswer = String.valueOf(frame.calls().failure(answer));
         Matcher code = EXIT_CODE.matcher(watch.lastAnswer);
         if (code.find() && GuestScript.failure(wanted, Integer.parseInt(code.group(1))) instanceof Words failure) {
             end(vm.id(), failure);
+        }
+    }
+
+    private void setLinks(VmId id, Customization wanted, boolean connected) {
+        for (ClusterLoop loop : frame.clusters().all()) {
+            if (loop.state().vms().get(id) instanceof Vm vm) {
+                wanted.heldAdapters(vm, !connected).forEach(nic -> runs.setLink(loop, id, nic.mac(), connected));
+            }
         }
     }
 
@@ -354,6 +397,7 @@ public final class Customizer {
 
     private void dismiss(Context context) {
         VmId vm = frame.directory().vm(context.pathParam("vm")).thing().id();
+        find(vm).filter(Customization::unfinished).ifPresent(wanted -> setLinks(vm, wanted, true));
         change(vm, now -> now.at(Stage.DISMISSED, frame.wallMillis(), null));
         context.status(204);
     }

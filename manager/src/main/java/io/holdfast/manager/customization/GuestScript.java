@@ -37,7 +37,7 @@ final class GuestScript {
         return List.of(
                 "/bin/sh",
                 "-c",
-                text("linux.sh"),
+                (wanted.heldAdapters(vm, false).isEmpty() ? "" : "links=down\n") + text("linux.sh"),
                 "holdfast-customization",
                 vm.id().value(),
                 wanted.hostName(),

@@ -12,6 +12,7 @@ import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.TemplateProblem;
 import io.holdfast.manager.view.Fields;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -67,7 +68,8 @@ public record NewCustomization(Customization customization, Map<String, String> 
                 null,
                 Customization.Stage.WAITING,
                 0,
-                null);
+                null,
+                List.of());
         for (String field : AnswerFile.FIELDS) {
             if (!windows && fields.has(field)) {
                 String path = fields.path(field);

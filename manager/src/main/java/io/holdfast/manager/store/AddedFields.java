@@ -54,6 +54,7 @@ final class AddedFields {
             Field.of(ofFeature("vsphere.Original$Baseline"), "contents", "\"\""),
             Field.of(ofFeature("access.ApiToken"), "parent", "\"\""),
             Field.of(ofFeature("access.Reminder"), "sealedRequest", "\"\""),
+            Field.of(ofFeature("customization.Customization"), "heldLinks", "[]"),
             Field.of(ofFeature("keys.KeyServer"), "serverName", "\"\""),
             Field.of(ofFeature("keys.KeyServer"), "username", "\"\""),
             Field.of(ofFeature("keys.KeyServer"), "sealedPassword", "\"\""),

@@ -190,6 +190,11 @@ public final class NewVm {
         return vm;
     }
 
+    /** The VM with the links that it has after its customization. */
+    Vm withLinks() {
+        return customization == null ? vm : customization.withLinks(vm);
+    }
+
     /** Volumes that take a moment, made before the VM is added: the files of a seed; none: it is empty. */
     public Map<Volume, Map<String, String>> made() {
         return made;
@@ -341,8 +346,10 @@ public final class NewVm {
             return plain;
         }
         if (!plain.hardware().devices().windows()) {
-            customization = asked.customization();
-            return plain;
+            // Until its guest agent has run the script, the guest has the addresses of its original.
+            customization = asked.customization().holdingLinksOf(plain);
+            return plain.withNics(
+                    plain.nics().stream().map(nic -> nic.withConnected(false)).toList());
         }
         Volume iso = volume(
                 NewCustomization.isoDatastore(state, plain),

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Refuses a new VM whose static address another machine in its network has. */
 final class StaticAddresses {
@@ -20,11 +21,13 @@ final class StaticAddresses {
 
     private final LastSamples samples;
     private final Predicate<VmId> uncustomized;
+    private final UnaryOperator<Vm> withLinks;
 
     /** The VMs that are being made, by cluster, network and address. Tools deploy many side by side. */
     private final Map<List<String>, Vm> claims = new ConcurrentHashMap<>();
 
-    StaticAddresses(LastSamples samples, Predicate<VmId> uncustomized) {
+    StaticAddresses(LastSamples samples, Predicate<VmId> uncustomized, UnaryOperator<Vm> withLinks) {
+        this.withLinks = withLinks;
         this.samples = samples;
         this.uncustomized = uncustomized;
     }
@@ -63,7 +66,7 @@ final class StaticAddresses {
         String address = vm.origin().address();
         for (Vm other : state.vms().values()) {
             if (!other.id().equals(vm.id())
-                    && other.connectedNetworks().contains(network)
+                    && withLinks.apply(other).connectedNetworks().contains(network)
                     && uses(state, other, address)) {
                 throw taken(vm, other.name());
             }

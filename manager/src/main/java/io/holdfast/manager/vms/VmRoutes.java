@@ -97,7 +97,7 @@ public final class VmRoutes {
         this.view = view;
         this.look = look;
         this.lastPolicy = lastPolicy;
-        addresses = new StaticAddresses(view.samples(), customizer::unfinished);
+        addresses = new StaticAddresses(view.samples(), customizer::unfinished, customizer::withLinks);
     }
 
     /** Its operations. */
@@ -151,7 +151,7 @@ public final class VmRoutes {
         if (mayBeTaken) {
             add(context, loop, asked);
         } else {
-            addresses.claim(loop::state, asked.vm(), () -> add(context, loop, asked));
+            addresses.claim(loop::state, asked.withLinks(), () -> add(context, loop, asked));
         }
     }
 
@@ -197,7 +197,7 @@ public final class VmRoutes {
         boolean mayBeTaken = fields.flag(StaticAddresses.OVERRIDE, false);
         fields.end();
         if (!mayBeTaken) {
-            addresses.requireFree(state, asked.vm());
+            addresses.requireFree(state, asked.withLinks());
         }
         if (asked.needsKey()) {
             works.keys().requireReady();

@@ -188,6 +188,38 @@ public final class RunChanges {
         }
     }
 
+    /**
+     * Connects or disconnects an adapter in its present network, without a request of a person.
+     *
+     * @throws ProblemException its link may be as before
+     */
+    public void setLink(ClusterLoop loop, VmId id, String mac, boolean connected) {
+        synchronized (turn(id)) {
+            State before = loop.state();
+            Nic wanted = card(vm(before, id), new Nic("", mac)).withConnected(connected);
+            Vm vm = vm(judged(before, new Request.ChangeNic(id, wanted, false)), id);
+            Run run = answering(before, vm);
+            if (run != null) {
+                var change = Command.newBuilder().setChangeNic(adapter(before, vm, run, wanted, (_, _, _) -> {}));
+                if (hosts.work(before, run.host(), change, ADAPTER_LIMIT) instanceof Work.Failed failed) {
+                    throw ProblemException.of(
+                            ProblemText.CHANGE_UNCONFIRMED, vm.name(), failed.host(), failed.reason());
+                }
+            }
+            // A run that began meanwhile has the former link.
+            Commits.store(
+                    loop,
+                    Commits.HOLDFAST,
+                    "ChangeNic",
+                    state -> state.vms().containsKey(id) && Objects.equals(Run.of(state, id), run)
+                            ? List.of(new Request.ChangeNic(id, wanted, run != null))
+                            : List.of());
+            if (card(vm(loop.state(), id), wanted).connected() != connected) {
+                throw ProblemException.of(ProblemText.BUSY);
+            }
+        }
+    }
+
     private static PlugDevice.Builder adapter(State state, Vm vm, Run run, Nic nic, Filters filters) {
         StartVm.Builder start = StartVm.newBuilder().setVmId(vm.id().value()).addNics(AgentCommands.nic(nic));
         filters.addTo(state, run.host().id(), start);

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # Gives a cloned Linux its own name, keys and addresses. Its guest agent runs this as root, maybe more than once.
-# The exit codes are those of GuestScript.
+# The exit codes are those of GuestScript. With links=down, it only replaces the settings, and is run again afterwards.
 set -eu
 vm=$1 name=$2 domain=$3 macs=$4 address=$5 gateway=$6 servers=$7
 PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -13,6 +13,7 @@ former=$own/before-$vm
 
 has() { command -v "$1" >/dev/null 2>&1; }
 enabled() { has systemctl && systemctl -q is-enabled "$1" 2>/dev/null; }
+linked() { [ "${links:-up}" = up ]; }
 later() { trap - EXIT && exit 10; }
 
 # The guest agent starts early in the boot.
@@ -113,6 +114,7 @@ by_ifupdown() {
   # The DHCP client would ask for the original's lease again.
   set_aside /var/lib/dhcp/*.leases /var/lib/dhcpcd/duid /var/lib/dhcpcd/*.lease
   flush
+  linked || return 0
   for mac in $macs; do
     adapter=$(adapter_of "$mac")
     # A network without a DHCP server is no failure, and must not hold up the other adapters.
@@ -144,7 +146,7 @@ by_network_manager() {
       set -- "$@" ipv4.method auto ipv4.dhcp-client-id mac
     fi
     nmcli connection add "$@"
-    nmcli --wait 0 connection up "holdfast-$adapter"
+    if linked; then nmcli --wait 0 connection up "holdfast-$adapter"; fi
   done
 }
 
@@ -276,12 +278,15 @@ if [ -n "$macs" ]; then
     *) exit 12 ;;
   esac
   set_resolver
-  await_address
+  if linked; then await_address; fi
 fi
 trap - EXIT
-await_one_connection
-shorten_menu
-renew_keys
+if linked; then
+  await_one_connection
+  shorten_menu
+fi
+[ -e "$own/keys-$vm" ] || renew_keys
 sync
-touch "$own/done-$vm"
+touch "$own/keys-$vm"
+if linked; then touch "$own/done-$vm"; fi
 sync

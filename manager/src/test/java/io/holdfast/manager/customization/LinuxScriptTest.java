@@ -111,6 +111,28 @@ class LinuxScriptTest {
     }
 
     @Test
+    void withItsLinksDownTheGuestGivesUpItsOriginalsAddressAndKeys() throws IOException, InterruptedException {
+        for (String hook : "pre-up up down post-down".split(" ")) {
+            Files.createDirectories(root.resolve("etc/network/if-" + hook + ".d"));
+        }
+        Files.writeString(
+                root.resolve("etc/network/interfaces"),
+                "auto eth0\niface eth0 inet static\n  address 192.0.2.1\n  netmask 255.255.255.0\n");
+
+        String said = run("""
+                ip link set switch0 down
+                (export links=down; customize web7)
+                ip -o -4 address
+                cp /etc/machine-id /first-id
+                ip link set switch0 up
+                customize web7""");
+
+        assertThat(said).startsWith("exit 0\nexit 0\nweb7\n").contains("inet 192.0.2.7/25");
+        assertThat(root.resolve("first-id")).content().matches("[0-9a-f]{32}\n");
+        assertThat(root.resolve("etc/machine-id")).hasSameTextualContentAs(root.resolve("first-id"));
+    }
+
+    @Test
     void aGuestWhoseNetworkCannotBeSetLeavesTheNetwork() throws IOException, InterruptedException {
         assertThat(run("customize web7"))
                 .startsWith("exit 12\n")
