@@ -1,5 +1,6 @@
 package io.holdfast.agent;
 
+import io.holdfast.agent.network.HostNetworks;
 import io.holdfast.agent.state.StateFormat;
 import io.holdfast.agent.system.LibC;
 import java.io.IOException;
@@ -62,6 +63,7 @@ public final class AgentMain {
             }
             AgentConfiguration configuration = AgentConfiguration.read(Path.of(arguments[0]));
             StateFormat.claim(configuration.stateDirectory());
+            HostNetworks.followReplacedAdapters(configuration.stateDirectory());
             Agent agent = new Agent(configuration);
             agent.start();
             Runtime.getRuntime()

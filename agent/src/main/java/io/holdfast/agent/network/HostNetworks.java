@@ -52,10 +52,27 @@ public final class HostNetworks {
     /** Brings the files of an earlier release up to date. A reload keeps every device and address in place. */
     public synchronized void renewFiles() {
         try {
-            NetworkFiles.renew(STORED, () -> Programs.run("systemctl", "try-reload-or-restart", "systemd-networkd"));
+            NetworkFiles.renew(STORED, HostNetworks::reload);
         } catch (IOException e) {
             LOG.warn("the files in {} are not renewed; the agent's next start tries again: {}", STORED, e.getMessage());
         }
+    }
+
+    /** Call it before anything binds to an address, which a host with a new card lacks until then. */
+    public static void followReplacedAdapters(Path stateDirectory) {
+        try {
+            if (Files.exists(STORED.resolve(NetworkFiles.SOURCE))) {
+                new ReplacedAdapters(stateDirectory.resolve("adapters"))
+                        .follow(STORED, Adapters.read(), HostNetworks::reload)
+                        .forEach((former, now) -> LOG.warn("adapter {} has replaced adapter {}", now, former));
+            }
+        } catch (IOException e) {
+            LOG.warn("new adapters are not looked for; the agent's next start tries again: {}", e.getMessage());
+        }
+    }
+
+    private static void reload() throws IOException {
+        Programs.run("systemctl", "try-reload-or-restart", "systemd-networkd");
     }
 
     public synchronized CommandResult carryOut(Command command) {

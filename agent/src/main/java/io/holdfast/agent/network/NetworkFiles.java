@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +30,7 @@ final class NetworkFiles {
     static final String SOURCE = "50-holdfast.properties";
 
     private static final List<Role> ROLES = List.of(Role.MANAGEMENT, Role.STORAGE, Role.MIGRATION, Role.GUEST);
+    private static final Pattern MAC = Pattern.compile("[0-9a-f]{2}(:[0-9a-f]{2}){5}");
     private static final String SECTION = "[Network]\n";
     private static final String ADDED_LINE = NetworkLayout.WITHOUT_CARRIER + "\n";
 
@@ -73,6 +76,47 @@ final class NetworkFiles {
         }
     }
 
+    /**
+     * Names other adapters in unedited files. The checksum changes last, so a second call completes one that was
+     * interrupted.
+     *
+     * @param replaced the new MAC address for each former one
+     */
+    static void replaceAdapters(Path folder, Map<String, String> replaced, Reload reload) throws IOException {
+        if (macAddresses(folder).stream().noneMatch(replaced::containsKey)) {
+            return;
+        }
+        Map<String, String> former = new TreeMap<>();
+        replaced.forEach((old, now) -> former.put(now, old));
+        Map<String, String> files = files(folder);
+        files.replaceAll((_, text) -> withAddresses(text, former));
+        if (!isUnedited(folder, files)) {
+            return;
+        }
+        files.replaceAll((_, text) -> withAddresses(text, replaced));
+        for (var file : files.entrySet()) {
+            replace(folder, file.getKey(), file.getValue());
+        }
+        reload.run();
+        String noted = source(folder).getProperty("checksum", "");
+        replace(
+                folder,
+                SOURCE,
+                withAddresses(text(folder.resolve(SOURCE)), replaced).replace(noted, checksum(files)));
+    }
+
+    /** Those of the adapters that the files were made for. */
+    static List<String> macAddresses(Path folder) throws IOException {
+        return MAC.matcher(text(folder.resolve(SOURCE)))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private static String withAddresses(String text, Map<String, String> replaced) {
+        return MAC.matcher(text).replaceAll(mac -> replaced.getOrDefault(mac.group(), mac.group()));
+    }
+
     /** The draft has another prefix, so one that is left over counts as no edit. */
     private static void replace(Path folder, String name, String text) throws IOException {
         Path draft = Files.writeString(folder.resolve(".holdfast-draft"), text, StandardCharsets.ISO_8859_1);
@@ -85,16 +129,25 @@ final class NetworkFiles {
         if (!Files.exists(folder.resolve(SOURCE))) {
             return Map.of();
         }
+        Map<String, String> files = files(folder);
+        return isUnedited(folder, files) ? files : Map.of();
+    }
+
+    private static Map<String, String> files(Path folder) throws IOException {
         Map<String, String> files = new TreeMap<>();
         for (String file : Cards.names(folder)) {
             if (file.startsWith(NetworkLayout.PREFIX)) {
                 files.put(file, Files.isDirectory(folder.resolve(file)) ? "" : text(folder.resolve(file)));
             }
         }
+        return files;
+    }
+
+    private static boolean isUnedited(Path folder, Map<String, String> files) throws IOException {
         Map<String, String> beforeRenewal = new TreeMap<>(files);
         beforeRenewal.replaceAll((_, text) -> text.replace(ADDED_LINE, ""));
         String noted = source(folder).getProperty("checksum", "");
-        return noted.equals(checksum(files)) || noted.equals(checksum(beforeRenewal)) ? files : Map.of();
+        return noted.equals(checksum(files)) || noted.equals(checksum(beforeRenewal));
     }
 
     /** Empty if it is malformed. */

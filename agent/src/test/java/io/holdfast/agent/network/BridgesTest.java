@@ -80,6 +80,24 @@ class BridgesTest {
     }
 
     @Test
+    void theActivePathChangesWithTheMemberOfABondAndNotWithAGuest() throws IOException {
+        link("bond0", "bonding/active_slave");
+        link("bond0.20", "lower_bond0");
+        join("bond0", "eno1");
+        join("bond0", "eno2");
+        join("vmbr0", "bond0.20");
+        set("bond0", "bonding/active_slave", "eno1");
+        Bridges bridges = new Bridges(sys, withAddress::contains);
+        String before = bridges.activePath("vmbr0");
+
+        link("hft0123456789ab", "tun_flags");
+        join("vmbr0", "hft0123456789ab");
+        assertThat(bridges.activePath("vmbr0")).isEqualTo(before);
+        set("bond0", "bonding/active_slave", "eno2");
+        assertThat(bridges.activePath("vmbr0")).isNotEqualTo(before);
+    }
+
+    @Test
     void aVethPairLeadsToTheUplinkOfAnotherBridge() throws IOException {
         link("outer", "bridge");
         join("outer", "eno1");

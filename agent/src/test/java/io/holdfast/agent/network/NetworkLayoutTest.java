@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,5 +182,54 @@ class NetworkLayoutTest {
                 .forEach((words, config) -> assertThatThrownBy(
                                 () -> SharedUplink.require(config.build(), "bond0", Set.of(20), 9000))
                         .hasMessageContaining(words));
+    }
+
+    private static Adapters adapters(String... lastBytes) {
+        Map<String, String> all = new TreeMap<>();
+        for (String last : lastBytes) {
+            all.put("eno" + (all.size() + 1), "aa:00:00:00:00:" + last);
+        }
+        return new Adapters(all);
+    }
+
+    @Test
+    void aNewMainboardGetsTheNetworksOfTheFormerOneAlsoAfterAnInterruption(@TempDir Path state) throws IOException {
+        HostNetworksConfig installed = install(ONE_BOND);
+        ReplacedAdapters host = new ReplacedAdapters(state.resolve("adapters"));
+        AtomicInteger reloads = new AtomicInteger();
+        assertThat(host.follow(folder, ADAPTERS, reloads::incrementAndGet)).isEmpty();
+
+        Adapters repaired = adapters("11", "12", "03", "04");
+        assertThatThrownBy(() -> host.follow(folder, repaired, () -> {
+                    throw new IOException("power cut");
+                }))
+                .hasMessage("power cut");
+        assertThat(host.follow(folder, repaired, reloads::incrementAndGet)).hasSize(2);
+
+        assertThat(NetworkFiles.read(folder, repaired::name)).contains(installed);
+        assertThat(folder.resolve("50-holdfast-aa0000000002.network"))
+                .content()
+                .contains("PermanentMACAddress=aa:00:00:00:00:12", "Bond=bond0");
+        assertThat(host.follow(folder, repaired, reloads::incrementAndGet)).isEmpty();
+        assertThat(reloads).hasValue(1);
+    }
+
+    @Test
+    void anAdapterThatOnlyMovesUpReplacesNoneAndAPersonCanNameTheNewOne(@TempDir Path state) throws IOException {
+        install("management-adapters=eno1 storage-adapters=eno3");
+        ReplacedAdapters host = new ReplacedAdapters(state.resolve("adapters"));
+        assertThat(host.follow(folder, ADAPTERS, () -> {})).isEmpty();
+
+        Adapters shifted = adapters("02", "03", "04", "04", "11");
+        assertThat(host.follow(folder, shifted, () -> {})).isEmpty();
+        assertThat(NetworkFiles.macAddresses(folder)).contains("aa:00:00:00:00:01");
+
+        Files.writeString(host.record(), Files.readString(host.record()).replace("eno1=", "eno5="));
+        assertThat(host.follow(folder, shifted, () -> {})).hasSize(1);
+        assertThat(NetworkFiles.read(folder, shifted::name)
+                        .orElseThrow()
+                        .getNetworks(0)
+                        .getAdaptersList())
+                .containsExactly("eno5");
     }
 }
