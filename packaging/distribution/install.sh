@@ -37,6 +37,11 @@ units() {
   # The units of a Ceph that an earlier release has built. The command line that upgrades is still of that release.
   [ ! -e /etc/ceph/holdfast-member ] || sh -c '. "$0"; keep_trying' "$here/systemd/ceph-host.sh"
   [ ! -d /run/systemd/system ] || systemctl daemon-reload
+  # These need Ceph's monitors, for which no installation shall wait. It fails only while an earlier try goes on.
+  if [ -d /run/systemd/system ] && [ -e /etc/ceph/holdfast-member ] && [ ! -e /etc/ceph/ceph.client.crash.keyring ]; then
+    systemd-run --quiet --no-block --collect --unit=holdfast-ceph-renewal -p Restart=on-failure -p RestartSec=60 \
+      /bin/sh -c ". '$here/systemd/ceph-host.sh'; encrypt_traffic; report_crashes" || true
+  fi
 }
 
 # What is linked belongs to the package and so to root; what a person has unpacked may be anybody's.

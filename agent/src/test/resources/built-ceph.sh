@@ -39,6 +39,30 @@ restart() { # HOST
   start_osds "$1"
 }
 
+crash_key() { # HOST
+  product "$1" 'make_crash_key; make_crash_key'
+  local key=$dir/h$1/ceph.client.crash.keyring
+  stat -c '%U %a' "$key"
+  ceph auth get client.crash | grep caps
+  ceph -n client.crash -k "$key" mon dump
+  ceph -n client.crash -k "$key" osd down 1 || true
+}
+
+# Counts the frames on the switch that show what a client writes, which has no settings but the monitors' addresses.
+overheard() {
+  yes plain-guest-data | head -c 100000 >$dir/marked
+  python3 - rados -c /dev/null -m 10.99.3.1:3300 -k $dir/keyring -p holdfast put marked $dir/marked <<'X'
+import select, socket, subprocess, sys
+wire = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(3))
+client = subprocess.Popen(sys.argv[1:])
+marked = 0
+while client.poll() is None:
+    marked += bool(select.select([wire], [], [], 0.1)[0]) and b"plain-guest-data" in wire.recv(70000)
+print("marked frames:", marked)
+sys.exit(client.returncode)
+X
+}
+
 kept_out() { # Prints the host, as soon as there is one.
   until ceph osd dump -f json | grep -oP '"crush_node_flags":\{"h\K.(?=":\["noup)'; do
     [ $SECONDS -lt 90 ] || { ceph osd dump; exit 1; }

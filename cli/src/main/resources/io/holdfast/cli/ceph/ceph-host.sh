@@ -9,6 +9,7 @@ admin=/etc/ceph/ceph.client.admin.keyring
 mark=/etc/ceph/holdfast-member
 lib=/var/lib/ceph
 agent_key=/etc/ceph/holdfast-agent.key
+crash_key=/etc/ceph/ceph.client.crash.keyring
 pool=holdfast
 noout=holdfast-ceph-noout.service
 
@@ -60,6 +61,33 @@ start() { # KIND NAME TEST...
     [ "$(date +%s)" -lt $limit ] || fail "$unit has not joined Ceph in 5 minutes; check the firewall and /var/log/ceph"
     sleep 1
   done
+}
+
+# ceph-crash runs as the user ceph, who can't read the administrator's key.
+make_crash_key() {
+  if [ ! -e $crash_key ]; then
+    key=$(ceph auth get client.crash 2>/dev/null || ceph auth get-or-create client.crash mon 'profile crash' mgr 'profile crash')
+    echo "$key" | put $crash_key 600
+  fi
+  chown ceph:ceph $crash_key
+}
+
+report_crashes() {
+  make_crash_key
+  # Debian 12 gives "posted" to root.
+  install -d -o ceph -g ceph $lib/crash $lib/crash/posted
+  [ ! -d /run/systemd/system ] || systemctl start --no-block ceph-crash.service || true
+}
+
+# By default Ceph encrypts only what goes to its monitors. A daemon reads this at its start, and one that has not yet
+# accepts both modes. A setting that a person has made stays as it is.
+encrypt_traffic() {
+  ceph config assimilate-conf -i /dev/stdin <<X
+[global]
+ms_cluster_mode = secure
+ms_service_mode = secure
+ms_client_mode = secure
+X
 }
 
 # ---- Looking
@@ -226,6 +254,7 @@ run_monitor() { # NAME
     publish $draft "$lib/mon/ceph-$1"
   fi
   start mon "$1" in_quorum "$1"
+  report_crashes
 }
 
 add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
@@ -275,6 +304,7 @@ objecter_tick_interval = 1
 objecter_timeout = 2
 paxos_propose_interval = 0.1
 X
+  encrypt_traffic
 }
 
 install_disk_finder() {
@@ -373,6 +403,7 @@ add_disk() { # DISK [NUMBER]. It looks again, because a person may have thought 
   install_disk_finder
   start osd "${folder##*-}" osd_is_up "${folder##*-}"
   install_noout "$(cut -d' ' -f2 $mark)"
+  report_crashes
   spread_pool
 }
 
@@ -513,5 +544,5 @@ leave() { # HOST
   rm -f /etc/systemd/system/$noout
   stop mgr "$1"
   stop mon "$1"
-  rm -f $admin $agent_key /etc/ceph/holdfast-withdrawn $conf $mark
+  rm -f $admin $agent_key $crash_key /etc/ceph/holdfast-withdrawn $conf $mark
 }

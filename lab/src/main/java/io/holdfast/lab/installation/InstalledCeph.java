@@ -18,6 +18,9 @@ import java.util.Locale;
  * after it. Each of them then runs a monitor, an OSD and guests, as in a small machine room.
  */
 public final class InstalledCeph {
+    /** Precedes a command. A fault may crash a daemon, and Ceph warns of that until somebody archives it. */
+    public static final String ARCHIVE_CRASHES = "timeout 20 ceph crash archive-all >/dev/null 2>&1 || true; ";
+
     public static final Path PAGE = Path.of("docs/guides/ceph.md");
     public static final List<String> PACKAGES = List.of("ceph-mon", "ceph-mgr", "ceph-osd", "smartmontools");
 
@@ -165,7 +168,8 @@ public final class InstalledCeph {
     private void awaitWhole() {
         Waiting.until(
                 () -> hasAllReplicas(first())
-                        && !first().type("holdfast alarm list --json").contains("alarm-ceph"),
+                        && !first().type(ARCHIVE_CRASHES + "holdfast alarm list --json")
+                                .contains("alarm-ceph"),
                 2000,
                 LIMIT_MILLIS,
                 () -> "Ceph is not whole again:\n" + first().answer("ceph status; holdfast alarm list"));

@@ -1,5 +1,6 @@
 package io.holdfast.lab.setups;
 
+import io.holdfast.lab.installation.InstalledCeph;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -50,7 +51,11 @@ public final class CephUpgradeStory extends SetupStory {
     private String finish(ReferenceCluster cluster, SetupGuests guests, long began) {
         says(cluster.first(), FINISH, "fast now requires Ceph reef");
         requireRelease(cluster, "reef");
-        cluster.await(() -> cluster.first().type("ceph health").startsWith("HEALTH_OK"), "Ceph is not healthy");
+        cluster.await(
+                () -> cluster.first()
+                        .type(InstalledCeph.ARCHIVE_CRASHES + "ceph health")
+                        .startsWith("HEALTH_OK"),
+                "Ceph is not healthy");
         cluster.awaitWell();
         return longestGap(cluster, guests, began);
     }

@@ -1,6 +1,7 @@
 package io.holdfast.lab.setups;
 
 import io.holdfast.lab.installation.DebianServer;
+import io.holdfast.lab.installation.InstalledCeph;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.Waiting;
 import java.util.List;
@@ -59,7 +60,11 @@ public final class TwoHostsStory extends SetupStory {
         says(cluster.first(), "holdfast vm show vm1", "trial is stored on one host only");
         cluster.typeSmall("one");
         cluster.first().type("holdfast volume migrate vm1 disk0 --datastore fast");
-        cluster.await(() -> cluster.first().answer("ceph health").contains("HEALTH_OK"), "Ceph is not healthy");
+        cluster.await(
+                () -> cluster.first()
+                        .answer(InstalledCeph.ARCHIVE_CRASHES + "ceph health")
+                        .contains("HEALTH_OK"),
+                "Ceph is not healthy");
         cluster.await(
                 () -> cluster.client().get("/readiness").toString().contains("pool-on-one-host"),
                 "check does not say that one host has all disks");
@@ -187,7 +192,11 @@ public final class TwoHostsStory extends SetupStory {
         requireTwoDisksForEachWrite(cluster, 3);
         says(cluster.first(), "ceph config get mon mon_osd_reporter_subtree_level", "host");
         says(cluster.witness(), "ls /etc/ceph/ceph.client.admin.keyring", "No such file");
-        cluster.await(() -> !alarms(cluster).contains("alarm-ceph-"), "an alarm about Ceph stays");
+        cluster.await(
+                () -> !cluster.first()
+                        .type(InstalledCeph.ARCHIVE_CRASHES + "holdfast alarm list --json")
+                        .contains("alarm-ceph-"),
+                "an alarm about Ceph stays");
         requireNoRestart(guests, cluster.server("server2"), began);
         String result = paused(guests, cluster.first(), began, "pauseMillisGrowingToThree");
         guests.add(third, Setup.TWO.datastore());

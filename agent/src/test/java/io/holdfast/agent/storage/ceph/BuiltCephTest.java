@@ -152,6 +152,20 @@ class BuiltCephTest {
     }
 
     @Test
+    @Order(2)
+    void onlyTheUserCephReadsAKeyThatReportsCrashes() throws Exception {
+        assertThat(run("crash_key 3"))
+                .contains("ceph 600", "profile crash", "fsid")
+                .contains("access denied");
+    }
+
+    @Test
+    @Order(2)
+    void noDataOfAGuestCrossesTheNetworkInClear() throws Exception {
+        assertThat(run("overheard").strip()).endsWith("marked frames: 0");
+    }
+
+    @Test
     @Order(3)
     void thePoolGoesOnWithoutADeadHostButKeepsItsMinSize() throws Exception {
         // Now Ceph itself gives no OSD up.
