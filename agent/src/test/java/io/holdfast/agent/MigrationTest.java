@@ -574,4 +574,22 @@ class MigrationTest {
         awaitWrites();
         assertThat(guest.backwards()).isZero();
     }
+
+    @Test
+    @Order(11)
+    void aGuestLeavesAHostWhoseDiskIsFull() throws Exception {
+        String state = directory.resolve("a1/state").toString();
+        startAndPrepare();
+        one.host().run("sh", "-c", "cd $0 && mount -t tmpfs -o size=16m full $0 && cp -a . $0", state);
+        try {
+            assertThat(one.host().run("cp", "/dev/zero", state + "/filler")).isNotEmpty();
+            one.manager().awaitReport("a full disk", SOON, Report::getDiskReadOnly);
+            CommandResult moved = one.ask(migrate(one, two));
+            assertThat(moved.getOutcome()).as(moved.getMessage()).isEqualTo(Outcome.DONE);
+            assertThat(two.ask(resume(two, run + 1)).getOutcome()).isEqualTo(Outcome.DONE);
+            awaitWrites();
+        } finally {
+            one.host().run("umount", "--lazy", state);
+        }
+    }
 }
