@@ -7423,9 +7423,6 @@ components:
         folder: {type: [string, 'null'], description: 'Id or path; `/`: none. Default: that of its original; for a caller with a role on just one folder, that one'}
         cluster: {type: string, default: default}
         copyOf: {type: string, description: 'Name or id of another VM: all that is not said is as there. One that runs is copied from a snapshot, which is deleted afterwards. Its writable disks are copied, network cards get new addresses.'}
-        tags: {type: array, items: {type: string}}
-        notes: {type: string}
-        contact: {type: string}
         slots:
           type: array
           description: 'Where devices sat in the VM that this one is imported from. Guests name their adapters and disks after that'

@@ -328,9 +328,6 @@ public final class NewVm {
                 .cpu(VmSettings.cpu(fields, model == null ? CpuAllocation.USUAL : model.cpu()))
                 .nestedVirtualization(
                         fields.flag("nestedVirtualization", model != null && model.nestedVirtualization()))
-                .tags(fields.texts("tags"))
-                .notes(fields.text("notes", ""))
-                .contact(fields.text("contact", ""))
                 .slots(HardwareFields.slots(fields, nics))
                 .build();
         VmSettings.checkPatience(
