@@ -49,7 +49,18 @@ export function prepare(cluster) {
 export function answer({ path, parts, query, cluster }) {
   if (path === "/events" && query.has("vm"))
     return { items: cluster.events.filter(({ vm }) => vm === query.get("vm")).toReversed(), next: null };
+  if (parts[2] === "host-work") {
+    const [moved, tied] = cluster.vms.map((vm) => ({ vm: cluster.reference(vm), mayPowerOff: false }));
+    return {
+      complete: true,
+      vms: [
+        { ...moved, fate: "migrate" },
+        { ...tied, fate: "blocks", why: tooFull },
+      ],
+    };
+  }
   if (parts[0] !== "vms") return undefined;
+  if (parts[2] === "deletion") return { disks: [{ id: "disk0", volume: "vm1-disk0" }], detached: ["vm1-disk1"] };
   if (parts[2] === "operations") return { items: [] };
   if (parts[2] === "policy") return pageAnswer("/clusters/lab/policy");
   if (parts[2] !== "move-targets" && parts[2] !== "start-targets") return undefined;

@@ -1,7 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Button, Input, Popconfirm, Select } from "antd";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useRef, useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
+import { requireUnchanged } from "../api/edits";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
 import { DirectoryLookup } from "./DirectoryLookup";
@@ -10,12 +11,15 @@ import "./access.css";
 
 type Directory = Schemas["Directory"];
 
+const load = async () => unwrap("directory", await client.GET("/directory"));
+const settingsOf = ({ problem: _, ...settings }: Directory) => settings;
+
 /** The company's directory, whose people may sign in. */
 export function DirectoryForm() {
   const { t } = useWords();
   const known = useQuery({
     queryKey: ["directory"],
-    queryFn: async () => unwrap("directory", await client.GET("/directory")),
+    queryFn: load,
     // A new answer empties the form, and people copy its values from other windows.
     refetchOnWindowFocus: false,
     gcTime: 0,
@@ -34,16 +38,19 @@ function Form({ known }: { known: Directory }) {
   const { t } = useWords();
   const queries = useQueryClient();
   const [wanted, setWanted] = useState(known);
+  const stored = useRef(known);
   const [password, setPassword] = useState("");
   const set = (change: Partial<Directory>) => setWanted({ ...wanted, ...change });
   const isSet = known.servers.length > 0;
   const save = useMutation({
     mutationFn: async () => {
-      const { problem: _, ...body } = wanted;
-      return unwrap(
+      requireUnchanged(stored.current, await load(), settingsOf);
+      const body = settingsOf(wanted);
+      unwrap(
         "directory",
         await client.PUT("/directory", { body: password ? { ...body, bindPassword: password } : body }),
       );
+      stored.current = await load();
     },
     onSuccess: () => setPassword(""),
   });

@@ -1,7 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Button, Input, Popconfirm } from "antd";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useRef, useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
+import { requireUnchanged } from "../api/edits";
 import { LoadFailure } from "../common/LoadFailure";
 import { useWords } from "../common/Words";
 import { GroupRoles } from "./GroupRoles";
@@ -9,12 +10,14 @@ import "./access.css";
 
 type OpenId = Schemas["OpenId"];
 
+const load = async () => unwrap("openid", await client.GET("/openid"));
+
 /** The OpenID provider, whose people may sign in. */
 export function OpenIdForm() {
   const { t } = useWords();
   const known = useQuery({
     queryKey: ["openid"],
-    queryFn: async () => unwrap("openid", await client.GET("/openid")),
+    queryFn: load,
     // A new answer empties the form, and people copy its values from other windows.
     refetchOnWindowFocus: false,
     gcTime: 0,
@@ -33,10 +36,14 @@ function Form({ known }: { known: OpenId }) {
   const { t } = useWords();
   const queries = useQueryClient();
   const [wanted, setWanted] = useState(known);
+  const stored = useRef(known);
   const [secret, setSecret] = useState("");
   const save = useMutation({
-    mutationFn: async () =>
-      unwrap("openid", await client.PUT("/openid", { body: secret ? { ...wanted, clientSecret: secret } : wanted })),
+    mutationFn: async () => {
+      requireUnchanged(stored.current, await load());
+      unwrap("openid", await client.PUT("/openid", { body: secret ? { ...wanted, clientSecret: secret } : wanted }));
+      stored.current = await load();
+    },
     onSuccess: () => setSecret(""),
   });
   const remove = useMutation({

@@ -53,7 +53,7 @@ function ActionButton<T extends Thing>({ offer }: { offer: Offer<T> }) {
     void choose(offer).finally(() => setBusy(false));
   };
   return (
-    <Tooltip title={whyNot ?? offer.warning}>
+    <Tooltip title={whyNot ?? [offer.warning, ...offer.leftOut].filter(Boolean).join(" · ")}>
       <Button
         data-action={action.key}
         icon={action.icon ? <span aria-hidden="true">{action.icon}</span> : undefined}

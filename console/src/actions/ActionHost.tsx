@@ -6,6 +6,7 @@ import { useTranslation } from "react-i18next";
 import { StatusGlyph } from "../common/StatusGlyph";
 import { dismiss, notices } from "./notices";
 import { type OpenDialog, openDialog, openMenu } from "./opened";
+import { useRefusedDownloads } from "./useRefusedDownloads";
 import "./actions.css";
 
 const OpenedMenu = lazy(() => import("./OpenedMenu"));
@@ -14,6 +15,7 @@ const lights = { done: "ok", info: "degraded", failed: "fault" } as const;
 
 /** Draws the menu, the dialog and the outcomes of all actions. */
 export function ActionHost() {
+  useRefusedDownloads();
   const menu = openMenu.useValue();
   const dialog = openDialog.useValue();
   const path = useLocation({ select: ({ pathname }) => pathname });

@@ -1,5 +1,6 @@
 import type { ComponentType, ReactNode } from "react";
 import { type Identity, may, type Place, placeOf, type Role, type Scope } from "../access/identity";
+import { someNames } from "../common/someNames";
 import type { Words } from "../common/Words";
 
 export interface Thing {
@@ -56,6 +57,8 @@ export interface Offer<T> {
   things: readonly T[];
   /** Why there are none. */
   whyNot: string | null;
+  /** The rest of the selection: a line for each reason, with the names. */
+  leftOut: string[];
   warning?: string;
 }
 
@@ -79,6 +82,18 @@ export function offers<T extends Thing>(
     });
     const ready = shown.filter((_, index) => reasons[index] === null);
     const warning = ready.map((thing) => verdict(thing)?.warning).find(Boolean);
-    return [{ action, things: ready, warning, whyNot: ready.length ? null : (reasons[0] ?? null) }];
+    const reasonOf = new Map(shown.map((thing, index) => [thing, reasons[index]]));
+    const unfit = new Map<string, { name: string }[]>();
+    for (const thing of things) {
+      const why = reasonOf.has(thing) ? reasonOf.get(thing) : words.t("actions.notOffered");
+      if (why != null)
+        unfit
+          .set(why, unfit.get(why) ?? [])
+          .get(why)
+          ?.push({ name: nameOf(thing) });
+    }
+    const leftOut = [...unfit].map(([why, those]) => `${someNames(those)}: ${why}`);
+    const whyNone = unfit.size === 1 ? (reasons[0] ?? null) : leftOut.join(" · ");
+    return [{ action, things: ready, leftOut, warning, whyNot: ready.length ? null : whyNone }];
   });
 }

@@ -39,7 +39,15 @@ describe("actions", () => {
     fireEvent.click(item);
     expect((await screen.findByRole("alert")).textContent).toBe("Start · a: failedrefused: HTTP 409");
     expect(screen.getByText("Start · 财务 系统: done")).toBeTruthy();
+    expect(screen.getByText("b: It runs")).toBeTruthy();
     expect(run.mock.calls.map(([{ name }]) => name)).toEqual(["a", "c"]);
+  });
+
+  it("give each reason for which no VM of a selection is ready", async () => {
+    const whyNot = ({ name }: Vm) => (name === "b" ? "It runs" : "It has no disk");
+    await show(<Row actions={[action("Start", { isForMany: true, whyNot })]} things={[vm("a"), vm("b"), vm("c")]} />);
+    fireEvent.contextMenu(screen.getByText("row"));
+    await screen.findByText("a, c: It has no disk · b: It runs");
   });
 
   it("show what the manager's table refuses, and what would end other work", async () => {

@@ -1,6 +1,7 @@
 import { useRouter } from "@tanstack/react-router";
 import { useWords } from "../common/Words";
 import type { Offer, Thing } from "./action";
+import { tell } from "./notices";
 import { showDialog } from "./opened";
 import { perform } from "./perform";
 import { useOutcome } from "./useOutcome";
@@ -10,9 +11,10 @@ export function useChoose() {
   const words = useWords();
   const router = useRouter();
   const outcome = useOutcome();
-  return async <T extends Thing>({ action, things }: Offer<T>): Promise<void> => {
+  return async <T extends Thing>({ action, things, leftOut }: Offer<T>): Promise<void> => {
     const [first] = things;
     if (!first) return;
+    if (leftOut.length) tell("info", words.t("actions.leftOut", { label: action.label(words) }), leftOut);
     if (action.link) router.history.push(action.link(first));
     else if (action.Dialog || action.ask) showDialog(action, things);
     else await perform(outcome, action, things, action.label(words));

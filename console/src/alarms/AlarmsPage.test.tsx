@@ -14,7 +14,7 @@ const alarm: Schemas["Alarm"] = {
   since: "2026-11-02T03:14:00Z",
   active: true,
   text: { en: "Host host2 is down.", zh: "主机 host2 已宕机。" },
-  remedy: { en: "Read `holdfast failover show`.", zh: "请查看 `holdfast failover show`。" },
+  remedy: { en: "Type `holdfast ha enable`.", zh: "请执行 `holdfast ha enable`。" },
   object,
   mayChange: true,
 };
@@ -26,7 +26,7 @@ describe("the page of alarms", () => {
     managerAnswers(overview({ ...alarm, acknowledgement, silencedUntil: alarm.since, mayChange: false }));
     await show(<AlarmsPage />, "zh");
     expect((await screen.findByText("host2")).getAttribute("href")).toBe("/hosts/host2");
-    expect(screen.getByText("holdfast failover show").tagName).toBe("CODE");
+    expect(screen.getByText("holdfast ha enable").tagName).toBe("CODE");
     expect(screen.getByText("查看手册").getAttribute("href")).toBe("/help/reference/alarms#alarm-host-down");
     expect(screen.getByText("<b>new board</b>")).toBeTruthy();
     expect(screen.getByText(/^静默至/)).toBeTruthy();

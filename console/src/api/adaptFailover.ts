@@ -138,6 +138,7 @@ export function adaptFailover(source: Schemas["Failover"]): Failover {
   const detectedAt = instant(source.startedAt) ?? 0;
   return {
     id: source.id,
+    isDrill: source.drill,
     clusterId: source.cluster.id,
     hostId: source.host.id,
     hostName: source.host.name,

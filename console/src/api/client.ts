@@ -5,6 +5,7 @@ import { i18next } from "../i18n";
 import { connection } from "./connection";
 import type { ExactClient } from "./exact";
 import { once } from "./once";
+import { inConsoleWords } from "./refusals";
 import type { components, paths } from "./schema";
 import { tellWarnings } from "./warnings";
 
@@ -91,7 +92,7 @@ export class ApiError extends Error {
     readonly problem: Schemas["Problem"] | null,
     what: string,
   ) {
-    super(problem?.detail ?? problem?.title ?? `${what}: HTTP ${status}`);
+    super((problem && inConsoleWords(problem)) ?? problem?.title ?? `${what}: HTTP ${status}`);
     this.name = "ApiError";
   }
 }

@@ -6,6 +6,7 @@ import { useOutcome } from "../actions";
 import { alertType, succeed, unwrap } from "../api/client";
 import { namesakeIn, pick, requireUnchanged } from "../api/edits";
 import { InputNumber } from "../common/InputNumber";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import { useText, type Word } from "./Listing";
 
@@ -95,7 +96,12 @@ function Dialog<T extends object>({
       onCancel={onClose}
     >
       {hint ? <p>{text(hint)}</p> : null}
-      <Form form={form} layout="vertical" initialValues={initial} onFinish={(values) => work.mutate(values)}>
+      <Form
+        form={form}
+        layout="vertical"
+        initialValues={initial}
+        onFinish={(values) => work.isPending || work.mutate(values)}
+      >
         <Row gutter={16}>
           {fields.map(({ name, kind, required = false, rule, follows }) => (
             <Col key={name} span={12}>
@@ -111,6 +117,7 @@ function Dialog<T extends object>({
             </Col>
           ))}
         </Row>
+        <SubmitOnEnter />
       </Form>
       {work.error ? <Alert type={alertType(work.error)} showIcon title={work.error.message} /> : null}
     </Modal>

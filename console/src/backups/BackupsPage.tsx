@@ -83,7 +83,7 @@ function Jobs() {
             <Progress aria-label={text(job.stage)} percent={job.percent} status="active" size="small" />
           ) : (
             <>
-              {text(job.stage)}
+              {text(job.kind === "test" && job.stage === "done" ? "testPassed" : job.stage)}
               <div className="text-fault">{job.failure || job.warning}</div>
             </>
           ),

@@ -1,5 +1,6 @@
 import { useLive } from "../api/store";
 import { usePreferences } from "../app/preferences";
+import { withButtons } from "../i18n/advice";
 import { withTitles } from "../model/titles";
 import type { Text } from "../model/types";
 
@@ -13,5 +14,5 @@ interface Props {
 export function Sentence({ text, vms }: Props) {
   const live = useLive();
   const others = [...live.hosts, ...live.datastores, ...live.clusters];
-  return withTitles("text" in text ? text.text : text, usePreferences().locale, vms ?? live.vms, others);
+  return withButtons(withTitles("text" in text ? text.text : text, usePreferences().locale, vms ?? live.vms, others));
 }

@@ -36,6 +36,7 @@ export function FailoverHead({ failover, now, titleId, children }: FailoverHeadP
       <h2 id={titleId}>
         {failover.hostName}
         {onlyVm === null ? null : <span className="failover-vm">{onlyVm}</span>}
+        {failover.isDrill ? <span className="failover-verdict">{words.t("failover.drill")}</span> : null}
         {failover.verdict ? (
           <span className="failover-verdict" data-testid="failover-verdict">
             {words.hostState(failover.verdict)}

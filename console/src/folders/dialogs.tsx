@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { nameOf, useOutcome } from "../actions";
 import type { Schemas } from "../api/client";
 import { useLiveDatastores } from "../api/datastores";
+import { changedOf } from "../api/edits";
 import { useLive } from "../api/store";
 import { FormDialog } from "../common/FormDialog";
 import { InputNumber } from "../common/InputNumber";
@@ -149,11 +150,11 @@ export function SetAllowed({ things: [folder], onClose }: Of<Folder>) {
   const listed = (chosen?: string[], before?: string[]) => (chosen?.length || before?.length === 0 ? chosen : null);
   const send = ({ networks, datastores, deviceLabels }: typeof initial) =>
     changeFolder(folder, {
-      allowed: {
-        networks: listed(networks, initial.networks),
-        datastores: listed(datastores, initial.datastores),
-        deviceLabels: listed(deviceLabels, initial.deviceLabels),
-      },
+      allowed: changedOf<NonNullable<Folder["allowed"]>>(initial, {
+        networks: listed(networks, initial.networks) ?? null,
+        datastores: listed(datastores, initial.datastores) ?? null,
+        deviceLabels: listed(deviceLabels, initial.deviceLabels) ?? null,
+      }),
     });
   return (
     <Ask label={t("folders.setAllowed")} subject={folder.path} initial={initial} send={send} onClose={onClose}>
@@ -180,7 +181,12 @@ export function SetQuota({ things: [folder], onClose }: Of<Folder>) {
     Object.fromEntries(limits.map(({ key, unit }) => [key, quota[key] == null ? null : how(quota[key], unit)]));
   const initial = convert(folder.quota, (value, unit) => value / unit);
   const send = (values: Schemas["Quota"]) =>
-    changeFolder(folder, { quota: convert(values, (value, unit) => Math.round(value * unit)) });
+    changeFolder(folder, {
+      quota: changedOf(
+        folder.quota,
+        convert(values, (value, unit) => Math.round(value * unit)),
+      ),
+    });
   return (
     <Ask label={t("folders.setQuota")} subject={folder.path} initial={initial} send={send} onClose={onClose}>
       <p className="muted folder-hint">{t("folders.quotaHint")}</p>

@@ -3,12 +3,14 @@ import { Alert, Checkbox } from "antd";
 import { useState } from "react";
 import { nameOf, useOutcome } from "../actions";
 import { client, unwrap } from "../api/client";
-import { loadCluster } from "../cluster/queries";
 import { FormDialog } from "../common/FormDialog";
 import { someNames } from "../common/someNames";
 import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
 import type { Host } from "../model/types";
-import { fateOf, type Work } from "./drain";
+
+/** `maintenance` moves the VMs away, and `closed` only keeps new ones out. */
+type Work = "maintenance" | "closed" | "reboot" | "shutdown";
 
 interface Props {
   things: readonly Host[];
@@ -16,6 +18,7 @@ interface Props {
 }
 
 const mostNames = 20;
+const mostReasons = 5;
 
 export const MaintenanceDialog = (props: Props) => <DrainDialog {...props} kind="maintenance" />;
 export const RebootDialog = (props: Props) => <DrainDialog {...props} kind="reboot" />;
@@ -34,38 +37,38 @@ async function begin(host: Host, work: Work) {
   );
 }
 
-/** The VMs on these hosts, each with its cluster. */
-async function affectedBy(hosts: readonly Host[]) {
-  const clusters = await Promise.all([...new Set(hosts.map((host) => host.clusterId))].map(loadCluster));
-  const vms = [];
-  for (const host of hosts) {
-    const { items } = unwrap("vms", await client.GET("/vms", { params: { query: { host: host.id } } }));
-    const cluster = clusters.find(({ id }) => id === host.clusterId);
-    vms.push(...items.map((vm) => ({ ...vm, name: nameOf(vm), policy: cluster?.shutdownPolicy })));
+/** The manager plays the work with the code that will do it. */
+async function forecast(hosts: readonly Host[], work: Exclude<Work, "closed">) {
+  const plays = [];
+  for (const cluster of new Set(hosts.map((host) => host.clusterId))) {
+    const body = { hosts: hosts.filter((host) => host.clusterId === cluster).map(({ id }) => id), work };
+    const params = { path: { cluster } };
+    plays.push(unwrap("preview", await client.POST("/clusters/{cluster}/host-work/preview", { params, body })));
   }
-  return { vms, isFrozen: clusters.some(({ haMode }) => haMode === "freeze") };
+  return {
+    vms: plays.flatMap(({ vms }) => vms).map((each) => ({ ...each, name: nameOf(each.vm) })),
+    isComplete: plays.every(({ complete }) => complete),
+  };
 }
 
 /** Names what becomes of each VM before the work on a host begins. */
 function DrainDialog({ things: hosts, kind, onClose }: Props & { kind: Exclude<Work, "closed"> }) {
   const words = useWords();
+  const formats = useFormats();
   const outcome = useOutcome();
   const [moves, setMoves] = useState(true);
   const work = moves ? kind : "closed";
-  const affected = useQuery({
-    queryKey: ["drain", hosts.map(({ id }) => id)],
-    queryFn: () => affectedBy(hosts),
+  const { data, error, isPending } = useQuery({
+    queryKey: ["drain", kind, hosts.map(({ id }) => id)],
+    queryFn: () => forecast(hosts, kind),
     gcTime: 0,
     staleTime: "static",
+    retry: false,
   });
-  const vms = affected.data?.vms ?? [];
-  const fated = vms.map((vm) => ({
-    name: vm.displayName || vm.name,
-    fate: fateOf(vm, work, vm.policy ?? "conditional"),
-  }));
-  const fates = [...new Set(fated.map(({ fate }) => fate))].map(
-    (fate) => [fate, fated.filter((vm) => vm.fate === fate)] as const,
-  );
+  const vms = data?.vms ?? [];
+  const fates = moves
+    ? [...new Set(vms.map(({ fate }) => fate))].map((fate) => [fate, vms.filter((vm) => vm.fate === fate)] as const)
+    : [["stay", vms] as const];
   const exposed = moves ? vms.filter((vm) => vm.mayPowerOff) : [];
   const action = words.t(`hostAction.${kind}`);
   return (
@@ -73,32 +76,37 @@ function DrainDialog({ things: hosts, kind, onClose }: Props & { kind: Exclude<W
       title={words.t("hostDrain.title", { action, names: someNames(hosts) })}
       okText={action}
       isDanger={fates.some(([fate]) => fate !== "migrate" && fate !== "stay")}
-      loading={affected}
+      // The work itself may be possible, and urgent, while no forecast is.
+      loading={{ isPending, error: null }}
       save={async () => void (await outcome.each(action, hosts, (host) => begin(host, work)))}
       onClose={onClose}
     >
-      {affected.data?.isFrozen ? <Alert type="warning" showIcon title={words.t("hostDrain.paused")} /> : null}
-      {vms.length === 0 ? <p>{words.t("hostDrain.noVms")}</p> : null}
+      {error ? (
+        <Alert type="warning" showIcon title={words.t("hostDrain.unknown")} description={error.message} />
+      ) : null}
+      {data?.isComplete === false ? <Alert type="info" showIcon title={words.t("whatIf.unfinished")} /> : null}
+      {data?.vms.length === 0 ? <p>{words.t("hostDrain.noVms")}</p> : null}
       {[...fates, ["mayPowerOff", exposed] as const].map(([fate, those]) =>
         those.length === 0 ? null : (
           <p key={fate} data-fate={fate}>
             {words.t(`hostDrain.${fate}`)}
             <br />
             <strong>{someNames(those, mostNames)}</strong>
+            {fate === "blocks" || fate === "down"
+              ? those.slice(0, mostReasons).map(({ vm, name, why }) => (
+                  <span key={vm.id} className="cell-note">
+                    {name}: {formats.text(why?.text)}
+                  </span>
+                ))
+              : null}
           </p>
         ),
       )}
-      {kind === "reboot" && vms.some((vm) => vm.policy === "conditional") ? (
-        <p className="muted">{words.t("hostDrain.noRoom")}</p>
-      ) : null}
       {kind !== "maintenance" ? <p className="muted">{words.t("hostDrain.byHand")}</p> : null}
-      {kind === "maintenance" && vms.length > 0 ? (
-        <>
-          {moves ? <p className="muted">{words.t("hostDrain.waits")}</p> : null}
-          <Checkbox checked={moves} onChange={(change) => setMoves(change.target.checked)}>
-            {words.t("hostDrain.move")}
-          </Checkbox>
-        </>
+      {kind === "maintenance" && data?.vms.length !== 0 ? (
+        <Checkbox checked={moves} onChange={(change) => setMoves(change.target.checked)}>
+          {words.t("hostDrain.move")}
+        </Checkbox>
       ) : null}
     </FormDialog>
   );

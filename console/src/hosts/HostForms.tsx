@@ -1,5 +1,7 @@
 import { DeleteOutlined } from "@ant-design/icons";
 import { AutoComplete, Button, Form, Input, Select } from "antd";
+import { useRef } from "react";
+import { requireUnchanged } from "../api/edits";
 import "./hosts.css";
 import { useOutcome } from "../actions";
 import { ApiError, client, type Schemas, succeed } from "../api/client";
@@ -83,12 +85,16 @@ export function BmcDialog({ things, onClose }: Props) {
   const words = useWords();
   const host = things[0] as Host;
   const present = useHostOnce(host.id);
+  // A silent BMC is stored, and the dialog stays open.
+  const stored = useRef<Schemas["Host"]>(undefined);
   const save = async ({ bmc }: { bmc: TypedBmc }) => {
+    requireUnchanged(stored.current ?? present.data, await loadHost(host.id), (of) => typedOf(of?.bmc));
     await change(host, { bmc: bmcRequest(bmc, present.data?.bmc) }).catch((error: unknown) => {
       const isRefused = error instanceof ApiError && error.problem?.field === "bmc.password" && error.status === 422;
       throw isRefused ? new Error(words.t("hostBmc.refused")) : error;
     });
-    const { power } = await loadHost(host.id);
+    stored.current = await loadHost(host.id);
+    const { power } = stored.current;
     // A BMC that stays as it was is not asked at once.
     if (power.state === "unknown") return words.t("thing.saved", { name: host.name });
     if (power.state !== "on" && power.state !== "off") throw new Error(words.t("hostBmc.silent"));
@@ -117,6 +123,7 @@ export function NetworksDialog({ things, onClose }: Props) {
   const host = things[0] as Host;
   const present = useHostOnce(host.id);
   const save = async ({ networks }: { networks: Schemas["HostNetwork"][] }) => {
+    requireUnchanged(present.data, await loadHost(host.id), (of) => of?.networks);
     await change(host, { networks });
     return words.t("thing.saved", { name: host.name });
   };

@@ -3,7 +3,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { adaptHost } from "../api/adapt";
 import { client } from "../api/client";
 import { show } from "../testing/render";
-import { apiHost, apiVm } from "../testing/samples";
+import { apiHost, reference, text } from "../testing/samples";
 import { AddHostDialog } from "./AddHost";
 import { MaintenanceDialog, RebootDialog } from "./DrainDialogs";
 import { IsolationDialog } from "./IsolationDialog";
@@ -17,19 +17,23 @@ const host = adaptHost(apiHost("host2"));
 const answer = (data: object) => ({ data, response: new Response() }) as never;
 const fate = (name: string) => document.querySelector(`[data-fate="${name}"] strong`)?.textContent;
 
-it.each([
-  ["maintenance", MaintenanceDialog, { migrate: "web", cold: "dongle", blocks: "cad" }],
-  ["a reboot", RebootDialog, { migrate: "web", freeze: "dongle, cad" }],
-])("%s names what becomes of each VM", async (_, Dialog, fates) => {
-  const items = [
-    apiVm("web", "host2"),
-    apiVm("dongle", "host2", { liveMigration: false }),
-    apiVm("cad", "host2", { devices: [{ label: "gpu" }] }),
+it("maintenance names what the manager's play does to each VM", async () => {
+  const why = text("the strict rule licence leaves no host", "强制规则");
+  const vms = [
+    { vm: reference("v1", "web"), fate: "migrate", mayPowerOff: false },
+    { vm: reference("v2", "db"), fate: "blocks", why, mayPowerOff: false },
   ];
-  vi.spyOn(client, "GET").mockResolvedValue(answer({ id: host.clusterId, shutdownPolicy: "conditional", items }));
-  await show(<Dialog things={[host]} onClose={() => {}} />);
-  await screen.findByText(/dongle/);
-  for (const [name, vms] of Object.entries(fates)) expect(fate(name)).toBe(vms);
+  vi.spyOn(client, "POST").mockResolvedValue(answer({ complete: true, vms }));
+  await show(<MaintenanceDialog things={[host]} onClose={() => {}} />);
+  await screen.findByText("db: the strict rule licence leaves no host");
+  expect([fate("migrate"), fate("blocks")]).toEqual(["web", "db"]);
+});
+
+it("a reboot can be prepared while there is no forecast", async () => {
+  vi.spyOn(client, "POST").mockRejectedValue(new Error("A failover is under way."));
+  await show(<RebootDialog things={[host]} onClose={() => {}} />);
+  await screen.findByText("A failover is under way.");
+  expect(screen.getByText("Prepare reboot").closest("button")?.disabled).toBe(false);
 });
 
 it("an isolation is confirmed only with a reason and the host's name", async () => {

@@ -129,6 +129,7 @@ export const en = {
     title: "{{plane}} network: {{light}}",
     since: "Since {{time}} ({{age}})",
     noEvidence: "No evidence reported.",
+    drill: "Drill",
     evidence: "Evidence",
   },
   fact: {

@@ -1,5 +1,6 @@
 import { usePreferences } from "../app/preferences";
 import type { Locale, Text } from "../model/types";
+import { withButtons } from "./advice";
 
 // Dates, durations and sizes by Intl, in the person's language. Times of a failover are told in milliseconds.
 
@@ -72,7 +73,7 @@ function make(locale: Locale): Formats {
 
   return {
     locale,
-    text: (text) => (text ? text[locale] || text.en || text.zh : ""),
+    text: (text) => (text ? withButtons(text[locale] || text.en || text.zh) : ""),
     time: (at) => time.format(at),
     timeMillis: (at) => timeMillis.format(at),
     dateTimeMillis: (at) => `${date.format(at)} ${timeMillis.format(at)}`,

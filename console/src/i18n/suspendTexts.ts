@@ -15,6 +15,8 @@ export const suspendEn = {
   includeMeans: "A revert then gives the running guest of this instant. The guest is paused while its memory is saved.",
   pause:
     "With all memory in use on a typical NFS server, the guest is paused for about {{save}} minutes. Loading that memory later takes about {{load}} minutes.",
+  fixed:
+    "While it is suspended, its hardware cannot change and no snapshot can be reverted to. Resume it, or discard its saved memory.",
   includeOff: "Only a running VM has memory to save.",
   tag: "With memory",
   revertMeans: "The memory and the settings go back too, and the guest goes on from that instant.",
@@ -33,6 +35,7 @@ export const suspendZh: typeof suspendEn = {
   include: "包含内存",
   includeMeans: "还原后客户机将从此刻继续运行。保存内存期间客户机会暂停。",
   pause: "若内存已全部使用且存储为一般的 NFS 服务器，客户机将暂停约 {{save}} 分钟；之后载入该内存约需 {{load}} 分钟。",
+  fixed: "挂起期间无法更改硬件，也无法还原到快照。请先恢复运行，或丢弃已保存的内存。",
   includeOff: "只有运行中的虚拟机才有可保存的内存。",
   tag: "含内存",
   revertMeans: "内存和配置也会一并还原，客户机将从那一刻继续运行。",

@@ -130,6 +130,7 @@ export const zh: Texts = {
     title: "{{plane}}：{{light}}",
     since: "自 {{time}}（{{age}}）",
     noEvidence: "没有上报的证据。",
+    drill: "演练",
     evidence: "证据",
   },
   fact: {

@@ -181,6 +181,7 @@ export interface Recovery {
 
 export interface Failover {
   id: string;
+  isDrill?: boolean;
   clusterId: string;
   hostId: string;
   hostName: string;

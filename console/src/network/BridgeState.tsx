@@ -13,5 +13,6 @@ export function BridgeState({ bridge }: { bridge: Bridge | undefined }) {
   const words = useWords();
   const formats = useFormats();
   if (!bridge) return words.t("table.none");
-  return bridge.fault ? <Lit light="fault" notes={[formats.text(bridge.fault.text)]} /> : <Lit light="ok" />;
+  if (bridge.fault) return <Lit light="fault" notes={[formats.text(bridge.fault.text)]} />;
+  return bridge.uplinksDown ? <Lit light="fault" notes={[words.t("networkPage.noUplink")]} /> : <Lit light="ok" />;
 }

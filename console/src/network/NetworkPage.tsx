@@ -14,6 +14,7 @@ import { vmsTab } from "../common/thingTabs";
 import { useWords } from "../common/Words";
 import { hostActions } from "../hosts/hostActions";
 import { byName } from "../model/cluster";
+import type { Light } from "../model/types";
 import { AntiSpoofing } from "./AntiSpoofing";
 import { BridgeState, bridgeOf } from "./BridgeState";
 import { Switches } from "./NetworksPage";
@@ -75,10 +76,20 @@ function useCarriers({ name, clusterId: cluster, group }: KnownNetwork) {
   return { rows, error: asked.error };
 }
 
+type Carrier = NonNullable<ReturnType<typeof useCarriers>["rows"]>[number];
+
+/** The summary and the list of hosts both go by this. A fault of the host's other networks does not count. */
+function lightOf({ carrier, bridge, planes }: Carrier): Light {
+  if (bridge?.fault || bridge?.uplinksDown) return "fault";
+  if (!carrier) return "degraded";
+  const ofAll = light(planes.business.state);
+  return bridge && ofAll === "fault" ? "ok" : ofAll;
+}
+
 function Summary({ network }: Props) {
   const words = useWords();
   const { rows } = useCarriers(network);
-  const lacking = rows?.filter(({ carrier, bridge }) => !carrier || bridge?.fault) ?? [];
+  const lacking = rows?.filter((row) => lightOf(row) !== "ok") ?? [];
   const link = { name: network.name, cluster: network.clusterName };
   return (
     <Panel title={words.t("thing.general")}>
@@ -132,11 +143,11 @@ function Hosts({ network }: Props) {
         {
           title: words.t("networkPage.hostState"),
           className: "wrap",
-          render: (_, { carrier, bridge, planes }) =>
-            bridge?.fault ? (
-              <BridgeState bridge={bridge} />
-            ) : carrier ? (
-              <Lit light={light(planes.business.state)} />
+          render: (_, row) =>
+            row.bridge && lightOf(row) === "fault" ? (
+              <BridgeState bridge={row.bridge} />
+            ) : row.carrier ? (
+              <Lit light={lightOf(row)} />
             ) : (
               <Lit light="degraded" word={words.t("networkPage.lacks")} />
             ),

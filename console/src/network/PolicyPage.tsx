@@ -1,6 +1,7 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Alert, Button, Select, Skeleton, Space, Table } from "antd";
 import { useState } from "react";
+import { UnsavedGuard } from "../common/UnsavedGuard";
 import "./network.css";
 import { useMay } from "../access/identity";
 import { nameOf, useOutcome } from "../actions";
@@ -68,6 +69,7 @@ export function PolicyTable({ cluster }: { cluster: string }) {
   };
   return (
     <>
+      {changed ? <UnsavedGuard /> : null}
       <p className="muted">{words.t("policy.explained")}</p>
       <section className="net-card">
         <Table

@@ -1,6 +1,7 @@
 import { Alert, Checkbox, Form, Input, Modal, Select } from "antd";
 import type { Schemas } from "../api/client";
 import { InputNumber } from "../common/InputNumber";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 
 export const roles = ["management", "storage", "migration", "guest"] as const;
@@ -71,6 +72,7 @@ export function ProfileDialog({ edited, busy, error, onSave, onClose }: Props) {
             <Input />
           </Form.Item>
         </div>
+        <SubmitOnEnter />
       </Form>
       <p className="muted">{words.t("hostNetworks.explained")}</p>
       {error ? <Alert type="error" showIcon message={error.message} /> : null}

@@ -3,6 +3,7 @@ import { Alert, Button, Checkbox, Form, Input, Modal, Select } from "antd";
 import type { ReactNode } from "react";
 import type { Schemas } from "../api/client";
 import { InputNumber } from "../common/InputNumber";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 
 type Definition = Schemas["SwitchDefinition"];
@@ -83,6 +84,7 @@ export function SwitchDialog({ edited, taken, busy, error, onSave, onClose }: Pr
         <Rows name={["portGroups"]} add={words.t("networks.addPortGroup")} fresh={{ antiSpoofing: true }}>
           {(at) => <PortGroupFields group={at} />}
         </Rows>
+        <SubmitOnEnter />
       </Form>
       <p className="muted">{words.t("networks.explained")}</p>
       {error ? <Alert type="error" showIcon message={error.message} /> : null}

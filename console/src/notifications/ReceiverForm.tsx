@@ -3,6 +3,7 @@ import { Checkbox, Form, Input, Modal, Radio, Select } from "antd";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { namesakeIn, onlyIfNew, requireUnchanged } from "../api/edits";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Receiver } from "./NotificationsPage";
@@ -165,6 +166,7 @@ export function ReceiverForm({ receiver, onClose }: { receiver: Receiver | null;
             {store.error.message}
           </p>
         ) : null}
+        <SubmitOnEnter />
       </Form>
     </Modal>
   );

@@ -6,6 +6,7 @@ import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { requireUnchanged } from "../api/edits";
 import { InputNumber } from "../common/InputNumber";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 
 type HostMemory = Schemas["HostMemory"];
@@ -87,6 +88,7 @@ function HostMemoryForm({ cluster, onClose }: { cluster: string; onClose: () => 
           <Form.Item name="services" valuePropName="checked">
             <Checkbox>{words.t("hostMemory.services")}</Checkbox>
           </Form.Item>
+          <SubmitOnEnter />
         </Form>
       ) : null}
     </Modal>

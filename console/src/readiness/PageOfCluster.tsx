@@ -1,6 +1,6 @@
-import { useSearch } from "@tanstack/react-router";
+import { useNavigate, useSearch } from "@tanstack/react-router";
 import { Select } from "antd";
-import { type ComponentType, useState } from "react";
+import type { ComponentType } from "react";
 import { useLive } from "../api/store";
 import { usePageTitle } from "../app/usePageTitle";
 import { useWords } from "../common/Words";
@@ -10,9 +10,13 @@ export function PageOfCluster({ title, Content }: { title: string; Content: Comp
   const words = useWords();
   usePageTitle(title);
   const { clusters } = useLive();
-  const [chosen, choose] = useState<string>();
+  const navigate = useNavigate();
   const { cluster: named } = useSearch({ strict: false });
-  const cluster = chosen ?? (clusters.find(({ name }) => name === named) ?? clusters[0])?.id;
+  const cluster = (clusters.find(({ name }) => name === named) ?? clusters[0])?.id;
+  const choose = (chosen: string) => {
+    const name = clusters.find(({ id }) => id === chosen)?.name;
+    void navigate({ to: ".", search: (was) => ({ ...was, cluster: name }), replace: true });
+  };
   return (
     <div className="page">
       <div className="page-head">

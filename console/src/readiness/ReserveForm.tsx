@@ -5,6 +5,7 @@ import { useMay } from "../access/identity";
 import { useOutcome } from "../actions";
 import { client, type Schemas, unwrap } from "../api/client";
 import { requireUnchanged } from "../api/edits";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 
 type Reserve = Schemas["ReservePolicy"];
@@ -77,6 +78,7 @@ function ReserveForm({ cluster, onClose }: { cluster: string; onClose: () => voi
               ]}
             />
           </Form.Item>
+          <SubmitOnEnter />
         </Form>
       ) : null}
     </Modal>

@@ -138,15 +138,22 @@ function Play({ cluster }: { cluster: string }) {
 export function PredictionView({ prediction }: { prediction: Schemas["Prediction"] }) {
   const words = useWords();
   const formats = useFormats();
-  const down = prediction.vms.filter((vm) => vm.staysDown).length;
-  const light = down > 0 ? "fault" : prediction.complete ? "ok" : "unknown";
+  const cutOff = prediction.vms.filter((vm) => vm.runsOn).length;
+  const down = prediction.vms.filter((vm) => vm.staysDown).length - cutOff;
+  const losses = [
+    down > 0 ? words.t("whatIf.down", { count: down }) : "",
+    cutOff > 0 ? words.t("whatIf.cutOff", { count: cutOff }) : "",
+  ]
+    .join(" ")
+    .trim();
+  const light = losses ? "fault" : prediction.complete ? "ok" : "unknown";
   const well = words.t(prediction.vms.length === 0 ? "whatIf.unaffected" : "whatIf.allBack");
   const pagination = { defaultPageSize: 50, hideOnSinglePage: true };
   return (
     <>
       <p className={`ready-verdict tone-${light}`} role="status">
         <StatusGlyph light={light} size={16} />
-        <strong>{down > 0 ? words.t("whatIf.down", { count: down }) : well}</strong>
+        <strong>{losses || well}</strong>
         <span>{words.t(prediction.complete ? "whatIf.estimate" : "whatIf.unfinished")}</span>
       </p>
       {[...(prediction.reserve ? [prediction.reserve] : []), ...(prediction.services ?? [])].map(({ state, text }) => (
@@ -174,7 +181,9 @@ export function PredictionView({ prediction }: { prediction: Schemas["Prediction
                 title: words.t("whatIf.downtime"),
                 render: (_, row) =>
                   row.staysDown
-                    ? words.t("whatIf.staysDown", { why: formats.text(row.staysDown.text) })
+                    ? words.t(row.runsOn ? "whatIf.runsOn" : "whatIf.staysDown", {
+                        why: formats.text(row.staysDown.text),
+                      })
                     : formats.duration(row.downMillis ?? 0),
               },
             ]}

@@ -6,8 +6,9 @@ import { networkOf } from "../model/network";
 
 export type Hit = Schemas["SearchHit"];
 
-export function addressOfHit({ kind, id, name, cluster }: Hit): string {
-  return kind === "volume" ? "/volumes" : addressOf(kind, { id, name, clusterName: cluster.name });
+export function addressOfHit({ kind, id, name, cluster, template }: Hit): string {
+  if (kind !== "volume") return addressOf(kind, { id, name, clusterName: cluster.name });
+  return `/${template ? "templates?templates" : "volumes?volumes"}.search=${encodeURIComponent(name)}`;
 }
 
 /** The whole thing that a hit stands for, as its actions need it. */

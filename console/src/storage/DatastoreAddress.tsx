@@ -3,6 +3,7 @@ import { Alert, Checkbox, Form, Input, Modal, Select } from "antd";
 import { useOutcome } from "../actions";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
 import { InputNumber } from "../common/InputNumber";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import { nfsVersions } from "./DatastoreDialog";
 
@@ -84,6 +85,7 @@ export function DatastoreAddress({ store, onClose }: { store: Datastore; onClose
         <Form.Item name="acceptOlder" valuePropName="checked">
           <Checkbox>{words.t("datastorePage.acceptOlder")}</Checkbox>
         </Form.Item>
+        <SubmitOnEnter />
       </Form>
     </Modal>
   );

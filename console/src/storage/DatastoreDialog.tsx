@@ -2,9 +2,11 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Checkbox, Form, Input, Modal, Radio, Select } from "antd";
 import { useOutcome } from "../actions";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
+import { changedOf } from "../api/edits";
 import { useLive } from "../api/store";
 import { InputNumber } from "../common/InputNumber";
 import { nameRules } from "../common/names";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import "./storage.css";
 
@@ -81,7 +83,7 @@ async function save(store: Datastore | undefined, typed: Typed) {
     return unwrap("datastore", await client.POST("/datastores", { body: { name, cluster, ...place(typed) } }));
   const params = { path: { datastore: store.id } };
   const nfs = typed.version && typed.version !== store.nfs?.version ? { nfs: { version: typed.version } } : {};
-  const body = { inFlightMillis, ...login(typed), ...nfs };
+  const body = { ...changedOf({ inFlightMillis: store.inFlightMillis }, { inFlightMillis }), ...login(typed), ...nfs };
   return unwrap("datastore", await client.PATCH("/datastores/{datastore}", { params, body }));
 }
 
@@ -136,6 +138,7 @@ export function DatastoreDialog({ store, onClose }: { store: Datastore | undefin
           </Form.Item>
         ) : null}
         {iscsi ? <ChapLogin help={store ? words.t("datastores.chapKept") : null} /> : null}
+        <SubmitOnEnter />
       </Form>
     </Modal>
   );

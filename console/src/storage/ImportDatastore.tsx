@@ -1,6 +1,7 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Checkbox, Form, Modal, Table, Typography } from "antd";
 import { alertType, client, type Schemas, unwrap } from "../api/client";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { ChapLogin, Location, place, type Typed } from "./DatastoreDialog";
@@ -50,6 +51,7 @@ export function ImportDatastore({ store, onClose }: { store: Schemas["Datastore"
         <Form.Item name="start" valuePropName="checked">
           <Checkbox>{words.t("datastores.startThose")}</Checkbox>
         </Form.Item>
+        <SubmitOnEnter />
       </Form>
     </Modal>
   );

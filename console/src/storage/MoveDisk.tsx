@@ -2,6 +2,7 @@ import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Form, Modal, Select } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import { useDirectories, useVolumesChanged } from "./volumes";
 
@@ -53,6 +54,7 @@ export function MoveDisk({ vm, device }: { vm: Schemas["Vm"]; device: string }) 
           >
             <Select options={targets.map(({ name }) => ({ value: name }))} />
           </Form.Item>
+          <SubmitOnEnter />
         </Form>
       </Modal>
     </>

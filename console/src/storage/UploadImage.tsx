@@ -2,6 +2,7 @@ import { UploadOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { Alert, Button, Form, Input, Modal, Progress } from "antd";
 import { useRef, useState } from "react";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import { ImageName, ImageStore, imageName, useImageStores } from "./ImageFields";
 import { uploadImage, useVolumesChanged } from "./volumes";
@@ -101,6 +102,7 @@ function NameDialog({ file, proposal, asksStore, error, onName, onClose }: NameP
         <Form.Item name="checksum" label={words.t("volume.checksum")}>
           <Input />
         </Form.Item>
+        <SubmitOnEnter />
       </Form>
       {error ? <Alert type="error" showIcon title={error.message} /> : null}
     </Modal>

@@ -8,6 +8,7 @@ import { useOutcome } from "../actions";
 import { client, succeed } from "../api/client";
 import { useVm } from "../api/vms";
 import { addressOf } from "../common/addresses";
+import { Sentence } from "../common/Sentence";
 import { useFormats } from "../i18n/format";
 import { isActive, type Task } from "../model/tasks";
 import { TaskProgress, TaskState } from "./TaskState";
@@ -27,7 +28,7 @@ export function TaskList({ tasks }: { tasks: readonly Task[] }) {
 
 const TaskRow = memo(function TaskRow({ task }: { task: Task }) {
   const formats = useFormats();
-  const title = formats.text(task.title.text);
+  const title = <Sentence text={task.title} />;
   const note = task.failure ?? task.warning ?? (isActive(task) ? task.step : null);
   const { type } = task.subject;
   const hasPage = type === "vm" || type === "host" || type === "cluster";
@@ -37,7 +38,11 @@ const TaskRow = memo(function TaskRow({ task }: { task: Task }) {
       <TaskState task={task} />
       <div className="task-detail">
         <TaskProgress task={task} />
-        {note ? <span className={task.state === "failed" ? "text-fault" : ""}>{formats.text(note.text)}</span> : null}
+        {note ? (
+          <span className={task.state === "failed" ? "text-fault" : ""}>
+            <Sentence text={note} />
+          </span>
+        ) : null}
         {task.cancellable ? <Cancel task={task} /> : null}
       </div>
       <span className="muted">{task.actor}</span>

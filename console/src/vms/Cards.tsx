@@ -113,10 +113,10 @@ export function Cards({ vm, may }: { vm: VmDetail; may: boolean }) {
               ? { network: networks[0], connected: true }
               : { network: open.network, connected: open.connected !== false }
           }
-          send={async (_, body) =>
+          send={async (_, body, changed) =>
             open === "add"
               ? unwrap("nic", await client.POST("/vms/{vm}/nics", { params: { path: { vm: vm.id } }, body }))
-              : change(open.mac ?? "", body)
+              : change(open.mac ?? "", changed)
           }
           onClose={() => setOpen(undefined)}
         >

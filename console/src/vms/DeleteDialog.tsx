@@ -2,29 +2,32 @@ import { useQuery } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { Alert, Checkbox, Table } from "antd";
 import { useState } from "react";
-import { client, type Schemas, succeed } from "../api/client";
+import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { vmInAddress } from "../common/addresses";
+import { someNames } from "../common/someNames";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
-import { ownVolumes } from "./ownVolumes";
-import { loadVm, loadVolumes } from "./useVmDetail";
+import { loadVm } from "./useVmDetail";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
 /** Each disk of these VMs, with its volume if that may go with the VM; and the hardware of those with UEFI. */
 async function loadDisks(vms: readonly Vm[]) {
   const rows = [];
+  const detached = [];
   const uefi = new Map<string, Schemas["Hardware"]>();
   for (const vm of vms) {
-    const [detail, volumes] = await Promise.all([loadVm(vm.id), loadVolumes(vm.id)]);
-    const own = ownVolumes(detail, volumes);
+    const asked = client.GET("/vms/{vm}/deletion", { params: { path: { vm: vm.id } } });
+    const [detail, answer] = await Promise.all([loadVm(vm.id), asked]);
+    const deletion = unwrap("deletion", answer);
+    detached.push(...deletion.detached.map((name) => ({ name })));
     if (detail.hardware && detail.hardware.firmware !== "bios") uefi.set(vm.id, detail.hardware);
     for (const disk of detail.disks) {
-      const volume = own.find(({ file, datastore }) => file === disk.volume && datastore.id === disk.datastore.id);
+      const volume = deletion.disks.find(({ id }) => id === disk.id)?.volume;
       rows.push({ vm, disk, volume });
     }
   }
-  return { rows, uefi };
+  return { rows, detached, uefi };
 }
 
 export function DeleteDialog(props: DialogProps<Vm>) {
@@ -96,7 +99,7 @@ export function DeleteDialog(props: DialogProps<Vm>) {
               title: words.t("hardware.disk"),
               key: "disk",
               className: "wrap",
-              render: (_, { vm, disk, volume }) => volume?.name ?? `${vm.displayName} ${disk.id}`,
+              render: (_, { vm, disk, volume }) => volume ?? `${vm.displayName} ${disk.id}`,
             },
             { title: words.t("volume.datastore"), key: "datastore", render: (_, { disk }) => disk.datastore.name },
             {
@@ -118,6 +121,9 @@ export function DeleteDialog(props: DialogProps<Vm>) {
             },
           ]}
         />
+      ) : null}
+      {disks.data?.detached.length ? (
+        <Alert type="info" showIcon title={words.t("vmDelete.detached", { names: someNames(disks.data.detached) })} />
       ) : null}
     </VmDialog>
   );

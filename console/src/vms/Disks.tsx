@@ -19,7 +19,7 @@ import { type DialogProps, VmDialog } from "./VmDialog";
 
 type Disk = Schemas["Disk"];
 
-export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
+export function Disks({ vm, may, mayDetach }: { vm: VmDetail; may: boolean; mayDetach: boolean }) {
   const words = useWords();
   const { does, isBusy } = useWork(vm);
   const [open, setOpen] = useState<"add" | "share" | Disk>();
@@ -52,17 +52,19 @@ export function Disks({ vm, may }: { vm: VmDetail; may: boolean }) {
           {words.t("rescue.lend")}
         </Button>
       )}
-      <Popconfirm
-        title={words.t("vmHardware.removeAsk", { device: disk.id })}
-        description={words.t("vmHardware.removeDiskMeans")}
-        okText={words.t("vmHardware.remove")}
-        okButtonProps={{ danger: true }}
-        onConfirm={() => remove(disk.id)}
-      >
-        <Button size="small" disabled={isBusy}>
-          {words.t("vmHardware.remove")}
-        </Button>
-      </Popconfirm>
+      {mayDetach ? (
+        <Popconfirm
+          title={words.t("vmHardware.removeAsk", { device: disk.id })}
+          description={words.t("vmHardware.removeDiskMeans")}
+          okText={words.t("vmHardware.remove")}
+          okButtonProps={{ danger: true }}
+          onConfirm={() => remove(disk.id)}
+        >
+          <Button size="small" disabled={isBusy}>
+            {words.t("vmHardware.remove")}
+          </Button>
+        </Popconfirm>
+      ) : null}
     </Space>
   );
   return (

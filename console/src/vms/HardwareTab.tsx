@@ -10,7 +10,7 @@ import { Cards } from "./Cards";
 import { Disks } from "./Disks";
 import { Drives } from "./Drives";
 import { HardwareFields } from "./HardwareFields";
-import { mayChange } from "./rights";
+import { mayChange, mayPlace } from "./rights";
 import { SettingsForm } from "./SettingsForm";
 import { bytesOf, gib, sizeRules } from "./sizes";
 import { CpuForm, LimitsForm, TuningForm } from "./TuningForms";
@@ -19,7 +19,9 @@ import type { VmDetail } from "./useVmDetail";
 export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
   const words = useWords();
   const formats = useFormats();
-  const may = mayChange(vm);
+  const mayTune = mayChange(vm);
+  // Saved memory needs the hardware that it was saved with.
+  const may = mayTune && !vm.isSuspended;
   const { cpuCores, memoryBytes, hardware } = detail.next ?? detail;
   const present = { cpu: formats.integer(detail.cpuCores), memory: formats.bytes(detail.memoryBytes) };
   const { maxCpuCores = 0, maxMemoryBytes = 0 } = detail.hardware?.tuning ?? {};
@@ -30,6 +32,7 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
   };
   return (
     <div className="stack">
+      {vm.isSuspended ? <Alert type="info" showIcon title={words.t("suspend.fixed")} /> : null}
       {detail.next ? <Alert type="info" showIcon title={words.t("vmHardware.next", present)} /> : null}
       <div className="panels">
         <SettingsForm
@@ -58,14 +61,14 @@ export function HardwareTab({ vm, detail }: { vm: Vm; detail: VmDetail }) {
           <Drives vm={detail} may={may} />
         </Panel>
       </div>
-      <Disks vm={detail} may={may} />
+      <Disks vm={detail} may={may} mayDetach={mayPlace(vm)} />
       <Cards vm={detail} may={may} />
       <VmDevices vm={detail} may={may} />
       <div className="panels">
         {hardware?.tuning ? <TuningForm vm={detail} may={may} tuning={hardware.tuning} /> : null}
-        {detail.limits ? <LimitsForm vm={detail} may={may} limits={detail.limits} /> : null}
+        {detail.limits ? <LimitsForm vm={detail} may={mayTune} limits={detail.limits} /> : null}
       </div>
-      {detail.cpuShares ? <CpuForm vm={detail} may={may} /> : null}
+      {detail.cpuShares ? <CpuForm vm={detail} may={mayTune} /> : null}
       {hardware ? (
         <SettingsForm<Pick<Schemas["VmChange"], "hardware" | "nestedVirtualization">>
           vm={detail}

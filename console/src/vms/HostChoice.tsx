@@ -3,13 +3,15 @@ import { Alert, Input, Table } from "antd";
 import { useState } from "react";
 import type { Schemas } from "../api/client";
 import { StatusGlyph } from "../common/StatusGlyph";
+import { someNames } from "../common/someNames";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
-import { type MoveChoice, moveChoices } from "./moveChoices";
+import { type MoveChoice, moveChoices, withoutStuck } from "./moveChoices";
 
 const pageSize = 8;
 const refusalsShown = 3;
+const mostNames = 20;
 
 type Targets = (vm: string, search: string, signal: AbortSignal) => Promise<Schemas["MoveTargets"]>;
 type Texts = "vmMove" | "vmStartOn";
@@ -20,11 +22,13 @@ const isOpen = ({ verdict }: MoveChoice) => verdict === "fits";
 async function load(vms: readonly Vm[], targets: Targets, search: string, signal: AbortSignal) {
   const answers = [];
   for (const { id } of vms) answers.push(await targets(id, search, signal));
+  const able = withoutStuck(
+    vms,
+    answers.map(({ items }) => items),
+  );
   return {
-    choices: moveChoices(
-      vms,
-      answers.map(({ items }) => items),
-    ),
+    ...able,
+    choices: moveChoices(able.vms, able.targets),
     total: answers[0]?.total ?? 0,
   };
 }
@@ -44,7 +48,15 @@ export function useHostChoice(vms: readonly Vm[], purpose: string, targets: Targ
   });
   const open = (query.data?.choices ?? []).filter(isOpen);
   const host = (open.find((choice) => choice.host.id === picked) ?? open[0])?.host;
-  return { vms, query, host, pick, search, setSearch, isReady: host !== undefined && !query.isPlaceholderData };
+  return {
+    vms: query.data?.vms ?? vms,
+    query,
+    host,
+    pick,
+    search,
+    setSearch,
+    isReady: host !== undefined && !query.isPlaceholderData,
+  };
 }
 
 /** Shows which hosts fit, and why the others do not. */
@@ -52,11 +64,29 @@ export function HostChoice({ of, texts }: { of: ReturnType<typeof useHostChoice>
   const words = useWords();
   const formats = useFormats();
   const { vms, query, host, pick, search, setSearch } = of;
-  const { choices = [], total = 0 } = query.data ?? {};
+  const { choices = [], stuck = [], total = 0 } = query.data ?? {};
   return (
     <>
       {query.error ? <Alert type="error" showIcon title={query.error.message} /> : null}
       {query.data && !host && !search ? <Alert type="warning" showIcon title={words.t(`${texts}.none`)} /> : null}
+      {stuck.length > 0 ? (
+        <Alert
+          type="warning"
+          showIcon
+          style={{ marginBottom: 12 }}
+          title={words.t("vmMove.leftOut", {
+            names: someNames(
+              stuck.map(({ vm }) => ({ name: vm.displayName })),
+              mostNames,
+            ),
+          })}
+          description={stuck.slice(0, refusalsShown).map(({ vm, why }) => (
+            <div key={vm.id}>
+              <strong>{vm.displayName}</strong> {formats.text(why)}
+            </div>
+          ))}
+        />
+      ) : null}
       {total > pageSize || search ? (
         <Input
           allowClear

@@ -27,7 +27,7 @@ export function MoveDialog({ things: vms, onClose }: DialogProps<Vm>) {
   };
   return (
     <VmDialog
-      things={vms}
+      things={choice.vms}
       label={words.t("vmAction.move")}
       okText={host ? words.t("vmMove.to", { host: host.name }) : undefined}
       width={720}

@@ -7,6 +7,7 @@ import { may, useIdentity } from "../access/identity";
 import { nameOf, useOutcome } from "../actions";
 import { client, unwrap } from "../api/client";
 import { InputNumber } from "../common/InputNumber";
+import { SubmitOnEnter } from "../common/SubmitOnEnter";
 import { useWords } from "../common/Words";
 import { EncryptedField } from "../encryption/EncryptedField";
 import { FolderSelect } from "../folders/FolderSelect";
@@ -16,6 +17,7 @@ import { useImages, useUnusedVolumes, type Volume, volumeKind } from "../storage
 import { DisplayNameField } from "./DisplayNameField";
 import { armFirmwares, firmwares } from "./firmwares";
 import { type Guest, GuestFields, guestRequest } from "./GuestFields";
+import { MoreDisks } from "./MoreDisks";
 import { bytesOf, gib, sizeRules } from "./sizes";
 import { isWhole, otherDisks } from "./templates";
 import { useSupplies } from "./useSupplies";
@@ -30,6 +32,8 @@ interface Wanted extends Guest {
   cpuCores: number;
   memoryGib: number;
   diskGib: number;
+  /** Empty ones beside the first, on the same datastore. */
+  moreDisks?: { gib: number }[];
   datastore: string;
   image?: string;
   system?: string;
@@ -178,7 +182,10 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
         ...(sizeBytes === bytesOf(least / gib) ? {} : { firstDiskBytes: sizeBytes }),
       });
       const anew = {
-        disks: [{ datastore: wanted.datastore, sizeBytes, ...(image && !isDisc ? { image: image.id } : {}) }],
+        disks: [
+          { datastore: wanted.datastore, sizeBytes, ...(image && !isDisc ? { image: image.id } : {}) },
+          ...(wanted.moreDisks ?? []).map((disk) => ({ datastore: wanted.datastore, sizeBytes: bytesOf(disk.gib) })),
+        ],
         hardware: {
           firmware: wanted.firmware,
           tpm: wanted.tpm === true,
@@ -230,7 +237,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
           form={form}
           layout="vertical"
           scrollToFirstError
-          onFinish={(wanted) => create.mutate(wanted)}
+          onFinish={(wanted) => create.isPending || create.mutate(wanted)}
           initialValues={{
             cpuCores: 2,
             memoryGib: 2,
@@ -316,6 +323,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
               <InputNumber />
             </Form.Item>
           </div>
+          {template ? null : <MoreDisks />}
           {chosen && otherDisks(chosen).length > 0 ? (
             <p className="muted" style={{ marginBottom: 16 }}>
               {words.t("templates.otherDisks", {
@@ -385,6 +393,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
           <Form.Item name="isStarted" valuePropName="checked">
             <Checkbox>{words.t("vmPage.startNow")}</Checkbox>
           </Form.Item>
+          <SubmitOnEnter />
         </Form>
       ) : null}
       {/* Beside the button: the top of a long form is out of sight. */}

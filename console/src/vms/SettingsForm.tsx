@@ -2,6 +2,7 @@ import { Button, Form } from "antd";
 import type { ReactNode } from "react";
 import { tell } from "../actions/notices";
 import type { Schemas } from "../api/client";
+import { changedOf } from "../api/edits";
 import { Panel } from "../common/Panel";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
@@ -24,7 +25,7 @@ export function SettingsForm<Values extends object>({ vm, may, name, title, valu
   const { does, isBusy } = useWork(vm);
   const formats = useFormats();
   const send = async (wanted: Values) => {
-    const { tuningWarning, reserveWarning } = await changeVm(vm.id, change(wanted));
+    const { tuningWarning, reserveWarning } = await changeVm(vm.id, changedOf(change(values), change(wanted)));
     for (const warning of [tuningWarning, reserveWarning]) if (warning) tell("info", formats.text(warning.text));
   };
   const save = (

@@ -2,6 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Alert, Button, Checkbox, Form, Space, Table, Tag } from "antd";
 import { useState } from "react";
 import { client, type Schemas, succeed, unwrap } from "../api/client";
+import { requireUnchanged } from "../api/edits";
 import { refreshMillis } from "../api/vms";
 import { emptyText } from "../common/emptyText";
 import { InputNumber } from "../common/InputNumber";
@@ -45,6 +46,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
   return (
     <div className="stack">
       {snapshots.error ? <Alert type="error" showIcon title={snapshots.error.message} /> : null}
+      {vm.isSuspended ? <Alert type="info" showIcon title={words.t("suspend.fixed")} /> : null}
       <Panel title={words.t("vmTab.snapshots")}>
         <Table<Snapshot>
           rowKey="id"
@@ -97,7 +99,11 @@ export function Snapshots({ vm }: { vm: Vm }) {
               render: (_, snapshot) => (
                 <Space>
                   {isBrokenRevert(snapshot) ? button("giveUp", snapshot) : null}
-                  {button("revert", snapshot, snapshot.stage === "ready" || isBrokenRevert(snapshot))}
+                  {button(
+                    "revert",
+                    snapshot,
+                    !vm.isSuspended && (snapshot.stage === "ready" || isBrokenRevert(snapshot)),
+                  )}
                   {button("edit", snapshot)}
                   {button("delete", snapshot)}
                 </Space>
@@ -184,17 +190,19 @@ function Plan({ vm }: { vm: Vm }) {
   const words = useWords();
   const { does } = useWork(vm);
   const path = { params: { path: { vm: vm.id } } };
+  const load = async () => {
+    const answer = await client.GET("/vms/{vm}/snapshot-plan", path);
+    return answer.response.status === noPlan ? null : unwrap("snapshot plan", answer);
+  };
   const plan = useQuery({
     queryKey: ["snapshots", vm.id, "plan"],
-    queryFn: async () => {
-      const answer = await client.GET("/vms/{vm}/snapshot-plan", path);
-      return answer.response.status === noPlan ? null : unwrap("snapshot plan", answer);
-    },
+    queryFn: load,
   });
   if (plan.data === undefined || (!plan.data && !mayUse(vm))) return null;
   const { everyMinutes, keep } = plan.data ?? { everyMinutes: 24 * 60, keep: 7 };
   const save = (wish: { hours: number; keep: number }) =>
     does(words.t("snapshot.planBegin"), async () => {
+      requireUnchanged(plan.data, await load(), (of) => [of?.everyMinutes, of?.keep]);
       const body = { everyMinutes: Math.round(wish.hours * 60), keep: wish.keep };
       unwrap("snapshot plan", await client.PUT("/vms/{vm}/snapshot-plan", { ...path, body }));
     });

@@ -19,7 +19,7 @@ export function StartOnDialog({ things: vms, onClose }: DialogProps<Vm>) {
   };
   return (
     <VmDialog
-      things={vms}
+      things={choice.vms}
       label={words.t("vmAction.start")}
       okText={host ? words.t("vmStartOn.on", { host: host.name }) : undefined}
       width={720}

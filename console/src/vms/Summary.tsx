@@ -53,10 +53,12 @@ function General({ vm, detail }: Props) {
     </Typography.Text>
   ));
   const unknown = <span className="muted">{words.t(vm.state === "running" ? "vmPage.noAgent" : "table.none")}</span>;
+  // Only the answer about one VM has the start of a guest that is older than the manager's process.
+  const since = detail.since ? Date.parse(detail.since) : vm.since;
   const state = (
     <div className="link-list">
       <VmState vm={vm} />
-      {vm.since ? <span className="muted">{words.t("vmPage.since", { time: formats.dateTime(vm.since) })}</span> : null}
+      {since ? <span className="muted">{words.t("vmPage.since", { time: formats.dateTime(since) })}</span> : null}
     </div>
   );
   const protection = (

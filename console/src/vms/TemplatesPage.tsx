@@ -1,6 +1,5 @@
 import { PlusOutlined, TagsOutlined } from "@ant-design/icons";
-import { Button, Input, Table, type TableColumnsType } from "antd";
-import { useState } from "react";
+import { Button, Table, type TableColumnsType } from "antd";
 import { useMay } from "../access/identity";
 import { type Action, nameOf, showDialog } from "../actions";
 import { usePageTitle } from "../app/usePageTitle";
@@ -9,6 +8,8 @@ import { DatastoreLink } from "../common/links";
 import { useRowActions } from "../common/useRowActions";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
+import { SearchBox } from "../lists/SearchBox";
+import { useListFilter } from "../lists/useListFilter";
 import { Stage } from "../storage/VolumeTable";
 import { placeOfVolume, volumeActions } from "../storage/volumeActions";
 import { useImages, type Volume } from "../storage/volumes";
@@ -42,7 +43,8 @@ const actions = [deploy, describe, ...volumeActions];
 export function TemplatesPage() {
   const words = useWords();
   usePageTitle(words.t("page.templates"));
-  const [search, setSearch] = useState("");
+  const view = useListFilter("templates", { search: "" });
+  const search = view.filter.search.trim().toLowerCase();
   const images = useImages();
   const rows = (images.data ?? [])
     .filter((image) => image.template && `${nameOf(image)} ${image.name}`.toLowerCase().includes(search))
@@ -55,13 +57,7 @@ export function TemplatesPage() {
         <h1>{words.t("page.templates")}</h1>
       </div>
       <div className="toolbar">
-        <Input.Search
-          allowClear
-          className="filter-text"
-          placeholder={words.t("table.search")}
-          aria-label={words.t("table.search")}
-          onChange={(change) => setSearch(change.target.value.trim().toLowerCase())}
-        />
+        <SearchBox value={view.filter.search} onChange={(typed) => view.change({ search: typed })} />
         {offered.bar}
       </div>
       {images.error && !images.data ? (

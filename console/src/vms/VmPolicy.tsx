@@ -3,6 +3,7 @@ import { Alert, Button, Select, Space, Table } from "antd";
 import { useState } from "react";
 import { client, type Schemas, unwrap } from "../api/client";
 import { Panel } from "../common/Panel";
+import { UnsavedGuard } from "../common/UnsavedGuard";
 import { useWords } from "../common/Words";
 import { policyColumns } from "../network/policyColumns";
 import { useWork, type VmDetail } from "./useVmDetail";
@@ -66,6 +67,7 @@ export function VmPolicy({ vm, may }: { vm: VmDetail; may: boolean }) {
   const error = policy.error ?? preview.error;
   return (
     <Panel title={words.t("vmHa.policy")} extra={isChanged ? buttons : null}>
+      {isChanged ? <UnsavedGuard /> : null}
       <div className="notes">
         {error ? <Alert type="error" showIcon title={error.message} /> : null}
         {preview.data?.items.map(({ vm, now, then }) => (

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { adaptVm } from "../api/adapt";
 import { apiVm } from "../testing/samples";
-import { moveChoices } from "./moveChoices";
+import { moveChoices, withoutStuck } from "./moveChoices";
 
 const vm = (name: string, hostId: string) => ({ ...adaptVm(apiVm(name, "host1")), hostId, memoryBytes: 4 });
 const full = { en: "full", zh: "已满" };
@@ -38,4 +38,12 @@ it("a host with a warning is the last of those that fit, and says it once", () =
     ["wide", []],
     ["narrow", [mtu]],
   ]);
+});
+
+it("a VM that no host takes is left out, and does not hold the others up", () => {
+  const vms = [vm("a", "home"), vm("b", "home")];
+  const able = withoutStuck(vms, [[target("two", false)], [target("two", true)]]);
+  expect(able.stuck).toEqual([{ vm: vms[0], why: full }]);
+  expect(verdicts(able.vms, able.targets)).toEqual(["two fits"]);
+  expect(withoutStuck(vms.slice(1), [[target("two", false)]]).stuck).toEqual([]);
 });

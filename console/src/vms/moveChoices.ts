@@ -13,6 +13,14 @@ export interface MoveChoice {
   warnings: Text[];
 }
 
+/** Leaves out the VMs that no host takes, so that they do not hold the others up. If that is all of them, none. */
+export function withoutStuck(vms: readonly Vm[], targets: readonly (readonly MoveTarget[])[]) {
+  const isFree = targets.map((list) => list.some(({ fits }) => fits));
+  const goes = (_: unknown, index: number) => isFree[index] || !isFree.includes(true);
+  const stuck = vms.flatMap((vm, index) => (goes(vm, index) ? [] : { vm, why: targets[index]?.[0]?.reason?.text }));
+  return { vms: vms.filter(goes), targets: targets.filter(goes), stuck };
+}
+
 /** Judges each host for all VMs together. Those that fit come first, in the manager's order. */
 export function moveChoices(vms: readonly Vm[], targets: readonly (readonly MoveTarget[])[]): MoveChoice[] {
   const byHost = targets.map((list) => new Map(list.map((target) => [target.host.id, target])));

@@ -7,7 +7,7 @@ export async function alarms({ person, manager }) {
   try {
     await person.open("/alarms");
     const row = page.locator("tr.ant-table-row", { has: page.locator('[data-alarm="alarm-ha-freeze"]') });
-    await person.sees("--ha-mode active", row.locator(".alarm-remedy"));
+    await person.sees(person.text("clusterAction.resume"), row.locator(".alarm-remedy"));
     await person.button("alarms.acknowledge", row).click();
     await person.fill({ "alarms.comment": "Until noon" });
     await person.submit("ActiveAlarms PUT /alarms/{alarm}/acknowledgement");

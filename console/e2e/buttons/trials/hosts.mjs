@@ -8,8 +8,13 @@ const bmcPassword = "secret";
 export async function maintenance({ person, manager }) {
   await manager.addVm("tenant");
   const { host } = await manager.start("tenant");
+  // A guest can migrate only once its host has reported its CPU.
+  const work = { hosts: [host.id], work: "maintenance" };
+  await manager.until("/clusters/default/host-work/preview", ({ vms }) => vms?.[0]?.fate === "migrate", work);
   await person.open("/cluster");
-  await person.rightClick(person.page.locator(`article[data-host="${host.name}"] h3`), "maintenance");
+  await person.press("DrainDialogs POST /clusters/{cluster}/host-work/preview", () =>
+    person.rightClick(person.page.locator(`article[data-host="${host.name}"] h3`), "maintenance"),
+  );
   await person.sees("tenant", person.dialog().locator('[data-fate="migrate"]'));
   await person.picture("maintenance");
   await person.submit("DrainDialogs POST /hosts/{host}/actions/maintenance");

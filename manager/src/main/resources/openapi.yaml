@@ -796,6 +796,23 @@ paths:
       responses:
         '200': {description: Preview, content: {application/json: {schema: {$ref: '#/components/schemas/PolicyPreview'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/host-work/preview:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    post:
+      operationId: previewHostWork
+      x-role: operator
+      x-scope: cluster
+      summary: Play maintenance, a reboot or a shutdown of hosts on a copy of the cluster, and say what becomes of their VMs
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [hosts, work], properties: {hosts: {type: array, items: {type: string}}, work: {type: string, enum: [maintenance, reboot, shutdown]}}}
+            examples:
+              usual: {value: {hosts: [host1], work: maintenance}}
+      responses:
+        '200': {description: Played, content: {application/json: {schema: {$ref: '#/components/schemas/HostWorkPreview'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/what-if/preview:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     post:
@@ -1504,6 +1521,16 @@ paths:
       description: A host keeps what has come for 30 minutes, also over a change of leader. An upload that still flows is broken off. The volume's `sizeBytes` must be the length of the file.
       responses:
         '200': {description: Found, content: {application/json: {schema: {type: object, required: [offset], properties: {offset: {type: integer, format: int64, description: '0: it begins anew'}}}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/deletion:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: previewVmDeletion
+      x-role: operator
+      x-scope: folder
+      summary: What a deletion with `disks=true` would delete, and what it would leave
+      responses:
+        '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/VmDeletion'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/ova/content:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -4876,6 +4903,7 @@ components:
         id: {type: string, description: Of a network its name}
         name: {type: string}
         displayName: {type: string, description: Of a folder its path}
+        template: {type: boolean, description: Only of a volume that is a template}
         matched: {type: string, enum: [name, tag, address, mac, note]}
         match: {type: string, description: 'The text that has matched; of a note, the words around the match'}
         state: {type: [string, 'null'], description: Of a VM}
@@ -6371,6 +6399,7 @@ components:
         network: {type: string}
         bridge: {type: string}
         mtu: {type: integer, description: 'The smallest on the way from the bridge to its uplinks; absent: unknown'}
+        uplinksDown: {type: boolean, description: Only while none of its uplinks carries the network}
         fault: {$ref: '#/components/schemas/Text', description: 'Only while the bridge is missing or down, or does not lead to its uplinks'}
     Host:
       type: object
@@ -7149,7 +7178,8 @@ components:
               from: {$ref: '#/components/schemas/Reference'}
               to: {$ref: '#/components/schemas/Reference'}
               downMillis: {type: integer, description: Without the boot of the guest}
-              staysDown: {$ref: '#/components/schemas/Text'}
+              staysDown: {$ref: '#/components/schemas/Text', description: Why it stays out of service}
+              runsOn: {type: boolean, description: 'With `staysDown`: its guest runs on, but lacks a network'}
         timeline:
           type: array
           items:
@@ -7162,6 +7192,34 @@ components:
               text: {$ref: '#/components/schemas/Translations'}
         reserve: {$ref: '#/components/schemas/ReadinessCheck', description: After the changes and before the failure; only with changes}
         services: {type: array, items: {$ref: '#/components/schemas/ReadinessCheck'}, description: 'The recovery times after the changes; empty without changes, and in a large cluster'}
+    HostWorkPreview:
+      type: object
+      required: [complete, vms]
+      properties:
+        complete: {type: boolean, description: 'False: the play reached its limit while things still happened'}
+        vms:
+          type: array
+          items:
+            type: object
+            required: [vm, fate, mayPowerOff]
+            properties:
+              vm: {$ref: '#/components/schemas/Reference'}
+              fate: {type: string, enum: [migrate, cold, freeze, blocks, down], description: '`cold`: it restarts elsewhere. `freeze`: it is off until its host is back. `blocks`: it stays on its host. `down`: it is off, and no host takes it'}
+              why: {$ref: '#/components/schemas/Text', description: With `blocks` and `down`}
+              mayPowerOff: {type: boolean}
+    VmDeletion:
+      type: object
+      required: [disks, detached]
+      properties:
+        disks:
+          type: array
+          items:
+            type: object
+            required: [id]
+            properties:
+              id: {type: string}
+              volume: {type: string, description: 'The name of the volume that would be deleted; absent: the disk stays'}
+        detached: {type: array, items: {type: string}, description: 'Volumes that were its disks and belong to no VM now. They stay'}
     DowntimeCause:
       type: string
       description: Only `cold-move` and `drill` count as planned
@@ -7593,6 +7651,7 @@ components:
         cluster: {$ref: '#/components/schemas/Reference'}
         host: {$ref: '#/components/schemas/Reference', description: The first host of the story}
         hosts: {type: array, items: {$ref: '#/components/schemas/Reference'}}
+        drill: {type: boolean, description: Only if a drill has caused it}
         verdict: {type: [string, 'null'], enum: [dead, partitioned, storage-lost, uplink-lost, agent-down, manager-side, rebooted, vm-ended, operator, null]}
         state: {type: string, enum: [running, waiting, done]}
         startedAt: {type: string, format: date-time, description: The first sign}

@@ -195,6 +195,17 @@ class MovementsTest {
     }
 
     @Test
+    void migrationOfAVmThatIsPoweredOffHasNotFailed() {
+        world.withVms(1);
+        world.request(new Request.MoveVm(World.vm(1), World.host(hostOf(1) % 3 + 1), true));
+        world.until(5_000, () -> world.state.moves().values().stream().anyMatch(Move::underWay));
+        world.request(new Request.StopVm(World.vm(1), true, 0));
+        world.run(20_000);
+        assertThat(hostOf(1)).isZero();
+        assertThat(world.trace.toString()).contains("MOVE_ENDED_BY_STOP").doesNotContain("MOVE_FAILED");
+    }
+
+    @Test
     void lostNetworkMovesLive() {
         world.withVms(3);
         int host = hostOf(1);

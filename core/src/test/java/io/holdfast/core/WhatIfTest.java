@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.policy.Action;
 import io.holdfast.core.policy.PolicyRows;
 import io.holdfast.core.policy.PolicyTable;
+import io.holdfast.core.readiness.Evacuation;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Outage;
@@ -76,6 +79,39 @@ class WhatIfTest {
     @Test
     void aHostWithoutUplinksHandsItsVmsOver() {
         comesTrue(whatIf().play(ofHost1(Outage.Plane.BUSINESS, false, false)), () -> world.at(1).uplinkDown = true);
+    }
+
+    @Test
+    void guestsThatOnlyLoseTheirNetworkRunOn() {
+        List<HostId> all = List.of(World.host(1), World.host(2), World.host(3));
+        assertThat(whatIf().play(new Outage(all, Outage.Plane.BUSINESS, "", false, false))
+                        .vms())
+                .hasSize(6)
+                .allMatch(vm -> vm.runsOn() && String.valueOf(vm.why()).contains("PLAYED_RUNS_CUT_OFF"));
+        assertThat(whatIf().play(new Outage(all, Outage.Plane.STORAGE, "", false, false))
+                        .vms())
+                .hasSize(6)
+                .noneMatch(vm -> vm.runsOn() || String.valueOf(vm.why()).contains("PLAYED_LEFT_ALONE"));
+    }
+
+    @Test
+    void maintenanceIsForeseenToWaitForAVmThatARuleTies() {
+        List<VmId> guests = world.on(1);
+        world.request(new Request.PutRule(new Rule.VmHost(
+                new RuleId("licence"), true, guests.subList(0, 1), List.of(new Rule.HostPriority(World.host(1), 0)))));
+        Request maintenance = new Request.SetAdminState(World.host(1), AdminState.MAINTENANCE);
+        WhatIf play = whatIf();
+        assertThat(play.change("tester", maintenance)).isNull();
+
+        List<Evacuation.OfVm> vms = play.evacuate(List.of(World.host(1))).vms();
+
+        assertThat(vms)
+                .extracting(Evacuation.OfVm::fate)
+                .containsExactly(Evacuation.Fate.BLOCKS, Evacuation.Fate.MIGRATE);
+        assertThat(String.valueOf(vms.getFirst().why())).contains("licence");
+        world.request(maintenance);
+        world.run(30_000);
+        assertThat(world.on(1)).containsExactly(guests.getFirst());
     }
 
     @Test

@@ -69,6 +69,8 @@ class DrillRoutesTest {
             try (TestManager manager = TestManager.start(directory, agents, panel)) {
                 JsonNode all = ended(manager, 2);
                 assertThat(all.at("/drills/0/result").asText()).as("%s", all).isEqualTo("passed");
+                assertThat(manager.get("/failovers/latest").body().path("drill").asBoolean())
+                        .isTrue();
                 ObjectNode again = manager.post(DRILLS, VM, "Idempotency-Key", "once")
                         .body()
                         .deepCopy();

@@ -46,7 +46,15 @@ class ReceiverRoutesTest {
                     .isEqualTo(200);
 
             await().atMost(Duration.ofSeconds(60)).until(() -> mail.getReceivedMessages().length == 2);
+            await().until(() -> manager.get("/receivers/admins")
+                            .body()
+                            .at("/delivery/waiting")
+                            .asInt()
+                    == 0);
             assertThat(mail.getReceivedMessages()[1].getSubject()).contains("HA is paused");
+            mail.stop();
+            manager.post("/receivers/admins/actions/test", "");
+            assertThat(state(manager)).as("after a test that has failed").isEqualTo("failed");
             assertThat(manager.send("DELETE", "/receivers/admins", null).status())
                     .isEqualTo(204);
             assertThat(manager.get("/receivers/admins").code()).isEqualTo("not-found");

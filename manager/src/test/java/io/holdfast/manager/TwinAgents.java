@@ -58,6 +58,10 @@ final class TwinAgents implements AutoCloseable {
 
     /** Hosts refuse the commands for which this holds. */
     volatile Predicate<Command> refuses = _ -> false;
+    /** The reason code of those refusals. */
+    volatile String refusalCode = "";
+    /** These can't be sent, as when an agent has just been killed. */
+    volatile Predicate<Command> unsendable = _ -> false;
 
     /** Hosts carry out the commands for which this holds, but say that they have failed. */
     volatile Predicate<Command> uncertain = _ -> false;
@@ -187,7 +191,10 @@ final class TwinAgents implements AutoCloseable {
                 beforeSending.run();
                 synchronized (TwinAgents.this) {
                     TwinHost host = hosts.get(hostId);
-                    if (host == null || !listeners.contains(newListener) || !host.connected(newListener)) {
+                    if (host == null
+                            || !listeners.contains(newListener)
+                            || !host.connected(newListener)
+                            || unsendable.test(message.getCommand())) {
                         return false;
                     }
                     // The network is never the sender's own thread.

@@ -341,7 +341,7 @@ final class TwinHost {
                             .build());
         }
         if (world.refuses.test(command) || lacksKey(command)) {
-            result.setOutcome(Outcome.REFUSED).setMessage("not now");
+            result.setOutcome(Outcome.REFUSED).setMessage("not now").setReasonCode(world.refusalCode);
         } else {
             carryOut(command, result.setOutcome(world.uncertain.test(command) ? Outcome.FAILED : Outcome.DONE));
         }

@@ -159,7 +159,8 @@ public final class WhatIfCommand implements Callable<Integer> {
                     vm.from().name(),
                     vm.to().name(),
                     vm.hasStaysDown()
-                            ? words.of("whatIf.staysDown", words.text(vm.staysDown()))
+                            ? words.of(
+                                    vm.hasRunsOn() ? "whatIf.cutOff" : "whatIf.staysDown", words.text(vm.staysDown()))
                             : seconds(vm.downMillis().orElse(0)));
         }
         vms.print(session.terminal(), words.of("whatIf.unaffected"));

@@ -32,11 +32,13 @@ public record Prediction(
      * @param to null: it stays down
      * @param downMillis until it runs again, without the boot of its guest
      * @param why it stays down; null if it does not
+     * @param runsOn it counts as down only because its guest lacks a network
      */
     public record OfVm(
             VmId vm,
             HostId from,
             @Nullable HostId to,
             long downMillis,
-            @Nullable Sentence why) {}
+            @Nullable Sentence why,
+            boolean runsOn) {}
 }

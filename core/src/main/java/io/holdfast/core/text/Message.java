@@ -155,6 +155,8 @@ public enum Message implements Wording {
     MOVE_BEGUN,
     MOVE_DONE,
     MOVE_FAILED(WARNING),
+    MOVE_ENDED_BY_STOP,
+    MOVE_TARGET_ENDED,
     DRILL_KILLS,
     DRILL_CUTS_POWER,
     MOVE_COLD,
@@ -185,6 +187,10 @@ public enum Message implements Wording {
     PLAYED_WITHOUT_STANDBY,
     PLAYED_NO_MANAGER,
     PLAYED_LEFT_ALONE,
+    PLAYED_NEVER_RESTARTED,
+    PLAYED_UNMANAGED,
+    PLAYED_AWAITS_DATASTORE,
+    PLAYED_RUNS_CUT_OFF,
 
     // Waiting reasons
     WAIT_NO_PROOF,

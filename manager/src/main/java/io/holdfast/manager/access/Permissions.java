@@ -175,6 +175,7 @@ public final class Permissions {
             administrator     PATCH  /clusters/{cluster}/policy                      cluster  one
             viewer            POST   /clusters/{cluster}/policy/preview              cluster  one
             viewer            POST   /clusters/{cluster}/what-if/preview                      one
+            operator          POST   /clusters/{cluster}/host-work/preview           cluster  one
             viewer            GET    /clusters/{cluster}/forecast                    cluster
             viewer            GET    /clusters/{cluster}/selftest                    cluster
             administrator     POST   /clusters/{cluster}/selftest                             one
@@ -286,6 +287,7 @@ public final class Permissions {
             fencer            POST   /vms/{vm}/actions/release                       group    one
             operator          POST   /vms/{vm}/actions/accept                        group    two
             viewer            GET    /vms/{vm}/operations                            group
+            operator          GET    /vms/{vm}/deletion                              folder
             viewer            GET    /vms/{vm}/start-targets                         cluster
             viewer            GET    /vms/{vm}/move-targets                          cluster
             viewer            GET    /vms/{vm}/customization                         group

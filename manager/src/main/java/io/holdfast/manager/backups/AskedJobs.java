@@ -71,12 +71,33 @@ public record AskedJobs(
             }
             case CHECK ->
                 new RepositoryChecks(tasks).run(job, RepositoryChecks.Scope.ALL, Boolean.parseBoolean(said.get(0)));
-            case TEST -> tests.run(job, loop(said.get(0)), said.get(1));
+            case TEST -> test(job, loop(said.get(0)), said.get(1));
             case SITE -> site.store(job);
             case OPEN -> browser.open(job, new FileBrowser.BackupDisk(job.repository, said.get(0), said.get(1)));
             case DRILL, RECOVERY -> recovery.run(job, loop(said.get(0)), JSON.read(said.get(1), RecoveryPlan.class));
             case CLEANUP, PIN -> throw new IllegalArgumentException("Nobody can ask for a job of kind " + job.kind);
         }
+    }
+
+    /** The test of a policy's latest backup counts like one that the policy has begun. */
+    private void test(BackupJob job, ClusterLoop loop, String backupId) throws IOException, InterruptedException {
+        try {
+            tests.run(job, loop, backupId);
+        } catch (IOException failure) {
+            job.check(); // A cancelled test says nothing about the backup.
+            keepResult(job, backupId, BackupFailure.why(failure).asArgument());
+            throw failure;
+        }
+        keepResult(job, backupId, "");
+    }
+
+    private void keepResult(BackupJob job, String backupId, String failure) {
+        long now = tasks.workers().wallMillis();
+        tasks.records().all(BackupRecords.STATUS).forEach((key, status) -> {
+            if (status.backupId().equals(backupId)) {
+                tasks.records().change(key, job.repository, present -> present.tested(now, failure));
+            }
+        });
     }
 
     private ClusterLoop loop(String cluster) {

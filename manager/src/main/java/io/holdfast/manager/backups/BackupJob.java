@@ -135,7 +135,8 @@ public final class BackupJob implements Follower {
     }
 
     List<String> references() {
-        List<String> all = new ArrayList<>(List.of(Texts.code(kind), repository.name(), vm == null ? "" : vm.name()));
+        String vmName = vm != null ? vm.name() : subject.type().equals("vm") ? subject.name() : "";
+        List<String> all = new ArrayList<>(List.of(Texts.code(kind), repository.name(), vmName));
         if (arguments != null) {
             all.add(backupId);
             all.add(warning instanceof Words said ? said.asArgument() : "");

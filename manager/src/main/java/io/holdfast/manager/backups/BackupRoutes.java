@@ -97,6 +97,11 @@ public record BackupRoutes(
 
     /** Names the backup of a request's path for people: by its VM and its time. A host reads the repository for it. */
     public String title(Context context) {
+        StoredBackup backup = stored(context);
+        return backup.getVmName() + " " + Instant.ofEpochSecond(backup.getTakenWallMillis() / 1000);
+    }
+
+    private StoredBackup stored(Context context) {
         String id = backupId(context);
         return tasks
                 .client()
@@ -104,7 +109,6 @@ public record BackupRoutes(
                         repository(context),
                         list -> list.all(backup -> backup.getBackupId().equals(id)))
                 .stream()
-                .map(backup -> backup.getVmName() + " " + Instant.ofEpochSecond(backup.getTakenWallMillis() / 1000))
                 .findFirst()
                 .orElseThrow(() -> ProblemException.of(ProblemText.NOT_FOUND, "backup", id));
     }
@@ -256,12 +260,20 @@ public record BackupRoutes(
     }
 
     private void test(Context context) {
-        BackupJob job = new BackupJob(JobKind.TEST, repository(context), null);
-        String id = backupId(context);
+        if (writes.replayed(context)) {
+            return;
+        }
+        Repository repository = repository(context);
         Fields fields = Fields.of(context.body());
         ClusterLoop loop = cluster(fields);
         fields.end();
-        begin(context, job, loop.cluster().value(), id);
+        StoredBackup backup = stored(context);
+        Task.Subject vm = new Task.Subject("vm", backup.getVmId(), backup.getVmName());
+        begin(
+                context,
+                new BackupJob(JobKind.TEST, repository, null, vm),
+                loop.cluster().value(),
+                backup.getBackupId());
     }
 
     private void restore(Context context) {

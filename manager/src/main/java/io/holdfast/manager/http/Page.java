@@ -25,6 +25,7 @@ public final class Page {
     private final int limit;
     private final String after;
     private final String search;
+    private final List<String> words;
     private final ArrayNode items = JsonNodeFactory.instance.arrayNode();
     private final @Nullable Long from;
     private final List<Named> named = new ArrayList<>();
@@ -42,11 +43,12 @@ public final class Page {
         limit = context.queryParam("limit") == null ? Integer.MAX_VALUE : Query.limit(context);
         after = Objects.requireNonNullElse(context.queryParam("after"), "");
         search = Objects.requireNonNullElse(context.queryParam("search"), "").toLowerCase(Locale.ROOT);
+        words = List.of(search.split("(?U)\\s+", -1));
     }
 
     /** Whether the parameter {@code search} lets an item pass that has this text. */
     public boolean finds(String text) {
-        return search.isEmpty() || text.toLowerCase(Locale.ROOT).contains(search);
+        return search.isEmpty() || words.stream().allMatch(text.toLowerCase(Locale.ROOT)::contains);
     }
 
     /** Counts so many further items unseen, if that is all that offering them would do. */

@@ -225,6 +225,7 @@ public final class RestServer implements AutoCloseable {
 
     private static void answer(Context context, ProblemException problem) {
         Locale language = Texts.language(context.header("Accept-Language"));
+        Download.reportRefusal(context, problem);
         context.status(problem.status())
                 .result(problem.document(language).toString())
                 .contentType(ProblemException.CONTENT_TYPE)

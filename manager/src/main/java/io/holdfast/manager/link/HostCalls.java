@@ -26,6 +26,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The one way in which work outside the core has a host do something, and waits for its answer. */
 public final class HostCalls {
+    private static final String NOT_CONNECTED = "it is not connected";
+    private static final String RUN_ELSEWHERE = "the virtual machine is just starting, stopping or migrating";
     private static final String PREFIX = "probe-";
     private static final Duration LOOK = Duration.ofMillis(20);
     /** A change of a SAN's volume group may have to wait until the lease of a dead host has expired. */
@@ -66,6 +69,16 @@ public final class HostCalls {
         return clock.get().monotonicNanos();
     }
 
+    /** It is known before the limit that no answer will come. */
+    private static final class NoAnswerException extends Exception {
+        private final String reason;
+
+        NoAnswerException(String reason) {
+            super(reason);
+            this.reason = reason;
+        }
+    }
+
     /** What a host says of a disk. */
     public sealed interface Look {
         /** What the disk holds. */
@@ -87,18 +100,19 @@ public final class HostCalls {
         if (host == null) {
             return new Look.NoHost();
         }
-        CommandResult result = await(ask(
+        Work work = work(
                 state,
                 host,
                 Command.newBuilder()
                         .setInspectDisk(InspectDisk.newBuilder()
                                 .setDatastore(AgentCommands.datastore(datastore))
                                 .setDisk(AgentCommands.disk(disk))
-                                .setBoots(boots))));
-        String failure = failure(result);
-        return failure != null || result == null
-                ? new Look.Failed(host.name(), String.valueOf(failure))
-                : new Look.Seen(result.getDiskContent());
+                                .setBoots(boots)));
+        return switch (work) {
+            case Work.Done(CommandResult result) -> new Look.Seen(result.getDiskContent());
+            case Work.Failed failed -> new Look.Failed(host.name(), failed.reason());
+            case Work.NoHost _ -> new Look.NoHost();
+        };
     }
 
     /** What came of something that a host was to do in a datastore. */
@@ -108,10 +122,20 @@ public final class HostCalls {
         /** No host is connected that has the datastore. */
         record NoHost() implements Work {}
 
-        /** @param refused the host says that it has done nothing */
+        /** @param refused it is certain that the host has done nothing */
         record Failed(String host, String reason, boolean refused) implements Work {
             public Failed(String host, String reason) {
                 this(host, reason, false);
+            }
+
+            /** The command was never sent. */
+            public boolean notConnected() {
+                return reason.equals(NOT_CONNECTED);
+            }
+
+            /** The host does not have the VM's run at this moment. */
+            public boolean runIsElsewhere() {
+                return reason.equals(RUN_ELSEWHERE);
             }
         }
     }
@@ -137,7 +161,7 @@ public final class HostCalls {
 
     /** Has this host do something that may take longer than a look at a disk. */
     public Work work(State state, Host host, Command.Builder command, Duration limit) {
-        return outcome(host, await(ask(state, host, command), limit), limit);
+        return outcome(host, ask(state, host, command), limit, limit);
     }
 
     /** Has all these hosts do it at once. Blocks until all have answered, or the one limit is over. */
@@ -146,12 +170,20 @@ public final class HostCalls {
         Map<Host, CompletableFuture<CommandResult>> answers = new LinkedHashMap<>();
         hosts.forEach(host -> answers.put(host, ask(state, host, command)));
         Map<Host, Work> outcomes = new LinkedHashMap<>();
-        answers.forEach((host, answer) ->
-                outcomes.put(host, outcome(host, await(answer, Duration.ofNanos(end - nanos())), limit)));
+        answers.forEach(
+                (host, answer) -> outcomes.put(host, outcome(host, answer, Duration.ofNanos(end - nanos()), limit)));
         return outcomes;
     }
 
-    static Work outcome(Host host, @Nullable CommandResult result, Duration limit) {
+    /**
+     * @param wait how much longer the answer is awaited
+     * @param limit the whole time that the host has had
+     */
+    Work outcome(Host host, CompletableFuture<CommandResult> answer, Duration wait, Duration limit) {
+        CommandResult result = await(answer, wait);
+        if (answer.state() == Future.State.FAILED && answer.exceptionNow() instanceof NoAnswerException known) {
+            return new Work.Failed(host.name(), known.reason);
+        }
         String failure = failure(result, limit);
         return failure != null || result == null
                 ? new Work.Failed(
@@ -270,7 +302,7 @@ public final class HostCalls {
                 .setCommand(command.setOperationId(operation).setEpoch(state.epoch()))
                 .build();
         if (!link.send(host.id().value(), message)) {
-            answer.cancel(false);
+            answer.completeExceptionally(new NoAnswerException(NOT_CONNECTED));
         }
         return answer;
     }
@@ -302,6 +334,9 @@ public final class HostCalls {
         if (result == null) {
             return "no answer within " + limit.toSeconds() + " s";
         }
+        if (result.getOutcome() == Outcome.REFUSED && result.getReasonCode().equals("not-here")) {
+            return RUN_ELSEWHERE;
+        }
         if (result.getOutcome() != Outcome.DONE) {
             return result.getMessage().isEmpty() ? "it failed without a reason" : result.getMessage();
         }
@@ -326,7 +361,7 @@ public final class HostCalls {
         if (former != null && !former.equals(bootId)) {
             pending.values().stream()
                     .filter(asked -> asked.hostId().equals(hostId))
-                    .forEach(asked -> asked.answer().cancel(false));
+                    .forEach(asked -> asked.answer().completeExceptionally(new NoAnswerException("it has rebooted")));
         }
     }
 }

@@ -57,7 +57,7 @@ public final class LongCall {
         while (open) {
             open = waited(LOOK) && goesOn();
         }
-        return HostCalls.outcome(host, calls.await(answer, Duration.ZERO), age().compareTo(limit) > 0 ? age() : limit);
+        return calls.outcome(host, answer, Duration.ZERO, age().compareTo(limit) > 0 ? age() : limit);
     }
 
     private Duration age() {

@@ -5,6 +5,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.health.MemoryCopy;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
@@ -26,6 +27,7 @@ import io.holdfast.manager.tasks.TaskKind;
 import io.holdfast.manager.tasks.TaskText;
 import io.holdfast.manager.tasks.Tasks;
 import io.holdfast.manager.view.VmView;
+import java.util.List;
 import java.util.Objects;
 
 /** A live or cold move, until the VM runs on its target. The reference is the target. */
@@ -80,8 +82,13 @@ public final class MoveTask implements Follower {
                     : Progress.running((cold.stage() == Stage.ISOLATING ? TaskText.STOPPING : TaskText.STARTING).of());
         }
         Placement placement = state.placements().get(vm);
-        return placement != null && placement.live() && placement.servingHost().equals(target)
-                ? Progress.DONE
+        if (placement != null && placement.live() && placement.servingHost().equals(target)) {
+            return Progress.DONE;
+        }
+        RequestedState wanted = Objects.requireNonNull(state.vms().get(vm)).requested();
+        return wanted == RequestedState.STOPPED || wanted == RequestedState.DISABLED
+                ? task.takenBack(Words.of(
+                        Message.MOVE_ENDED_BY_STOP, List.of(task.subject().name())))
                 : Progress.failed(why(task));
     }
 

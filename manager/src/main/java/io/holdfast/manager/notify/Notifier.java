@@ -322,17 +322,19 @@ public final class Notifier {
                     opened(receiver),
                     ledger.secret(receiver.secret()).orElse(""),
                     Letter.test(receiver, leadership.node()));
-            arrived(receiver.name());
+            tested(receiver.name(), refused, true);
             return refused;
         } catch (Carrier.UndeliveredException failure) {
-            return String.valueOf(failure.getMessage());
+            String why = String.valueOf(failure.getMessage());
+            tested(receiver.name(), why, false);
+            return why;
         }
     }
 
-    private synchronized void arrived(String name) {
+    private synchronized void tested(String name, String why, boolean arrived) {
         Mailbox box = boxes.get(name);
         if (box != null) {
-            box.outbox = box.outbox.tested(wallMillis.getAsLong());
+            box.outbox = box.outbox.tested(why, arrived, wallMillis.getAsLong());
         }
     }
 

@@ -143,9 +143,16 @@ public record Outbox(
                 deliveredMillis);
     }
 
-    /** A test message has arrived. */
-    Outbox tested(long nowMillis) {
-        return new Outbox(entries, failures, problem, problemSinceMillis, nextMillis, nowMillis);
+    /**
+     * Takes in the outcome of a test message. While real messages fail, their problem stays.
+     *
+     * @param why it has not reached everybody; empty: it has
+     * @param arrived it has reached somebody
+     */
+    Outbox tested(String why, boolean arrived, long nowMillis) {
+        String now = failures > 0 ? problem : why;
+        long since = now.isEmpty() ? 0 : problemSinceMillis == 0 ? nowMillis : problemSinceMillis;
+        return new Outbox(entries, failures, now, since, nextMillis, arrived ? nowMillis : deliveredMillis);
     }
 
     /** As another node takes it over: that one may reach the receiver, so it tries at once. */

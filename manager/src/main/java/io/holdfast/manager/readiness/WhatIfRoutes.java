@@ -1,14 +1,17 @@
 package io.holdfast.manager.readiness;
 
+import io.holdfast.api.Api;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.readiness.ReserveCheck;
 import io.holdfast.core.decision.readiness.WhatIf;
+import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RuleId;
+import io.holdfast.core.readiness.Evacuation;
 import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.readiness.Outlook;
 import io.holdfast.core.stretch.HostSites;
@@ -20,16 +23,20 @@ import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.rules.PolicyRoutes;
 import io.holdfast.manager.rules.RuleRoutes;
 import io.holdfast.manager.view.Fields;
 import io.holdfast.manager.view.ReadinessView;
+import io.holdfast.manager.view.References;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 
 /** Plays a failure or a change on a copy of the state. Nothing here reaches a cluster's loop. */
 public final class WhatIfRoutes {
@@ -45,7 +52,9 @@ public final class WhatIfRoutes {
 
     /** Its operations. */
     public List<Route> routes() {
-        return List.of(Route.post("/clusters/{cluster}/what-if/preview", this::play));
+        return List.of(
+                Route.post("/clusters/{cluster}/what-if/preview", this::play),
+                Route.post("/clusters/{cluster}/host-work/preview", this::playWork));
     }
 
     private void play(Context context) {
@@ -60,6 +69,61 @@ public final class WhatIfRoutes {
         if (outage.standby() && desk.facts(state).pair() == null) {
             throw ProblemException.about("standby", ProblemText.NOT_FOUND, "management node", "standby");
         }
+        playAfter(context, state, changes, play -> {
+            List<Outlook> services =
+                    changes.isEmpty() ? List.of() : desk.recoveryTimes().after(state, changes);
+            Answers.json(
+                    context,
+                    ReadinessView.prediction(state, play.play(outage))
+                            .services(services.stream()
+                                    .map(each -> ReadinessView.check(state, each.line()))
+                                    .toList()));
+        });
+    }
+
+    private enum Work {
+        MAINTENANCE,
+        REBOOT,
+        SHUTDOWN
+    }
+
+    private void playWork(Context context) {
+        State state = directory.cluster("cluster", context.pathParam("cluster")).state();
+        Fields fields = Fields.of(context.body());
+        List<HostId> hosts = fields.texts("hosts").stream()
+                .map(name -> Directory.hostIn(state, "hosts", name))
+                .distinct()
+                .toList();
+        Work work = fields.constant("work", Work.values());
+        fields.end();
+        if (hosts.stream().allMatch(host -> state.liveOn(host).isEmpty())) {
+            Answers.json(context, new Api.HostWorkPreview().complete(true).vms(List.of()));
+            return;
+        }
+        List<Request> requests = hosts.stream()
+                .<Request>map(host -> work == Work.MAINTENANCE
+                        ? new Request.SetAdminState(host, AdminState.MAINTENANCE)
+                        : new Request.ShutDownHost(host, work == Work.REBOOT))
+                .toList();
+        playAfter(context, state, requests, play -> Answers.json(context, view(state, play.evacuate(hosts))));
+    }
+
+    private static Api.HostWorkPreview view(State state, Evacuation evacuation) {
+        return new Api.HostWorkPreview()
+                .complete(evacuation.complete())
+                .vms(evacuation.vms().stream()
+                        .map(each -> new Api.HostWorkPreview.VmsItem()
+                                .vm(References.vm(state, each.vm()))
+                                .fate(Texts.code(each.fate()))
+                                .why(each.why() == null ? null : Texts.of(each.why()))
+                                .mayPowerOff(Objects.requireNonNull(state.vms().get(each.vm()))
+                                        .ha()
+                                        .mayPowerOff()))
+                        .toList());
+    }
+
+    /** Makes the changes on a copy of the state, and hands that copy over. */
+    private void playAfter(Context context, State state, List<Request> changes, Consumer<WhatIf> rest) {
         if (ReserveCheck.failoverUnderWay(state) || !playing.tryAcquire()) {
             throw ProblemException.of(Rejected.reject(Rejected.Code.NOT_NOW, "", Refusal.REJECT_PLAY_NOW));
         }
@@ -71,14 +135,7 @@ public final class WhatIfRoutes {
                     throw ProblemException.of(rejected);
                 }
             }
-            List<Outlook> services =
-                    changes.isEmpty() ? List.of() : desk.recoveryTimes().after(state, changes);
-            Answers.json(
-                    context,
-                    ReadinessView.prediction(state, play.play(outage))
-                            .services(services.stream()
-                                    .map(each -> ReadinessView.check(state, each.line()))
-                                    .toList()));
+            rest.accept(play);
         } finally {
             playing.release();
         }

@@ -210,6 +210,13 @@ final class Search {
                                         vm,
                                         state.guestPlacement(vm.id()),
                                         state.recoveries().get(vm.id())))
+                .template(hit.kind() == Kind.VOLUME && isTemplate(state, hit.id()) ? true : null)
                 .cluster(References.cluster(state));
+    }
+
+    private static boolean isTemplate(State state, String shownId) {
+        return state.volumes().values().stream()
+                .anyMatch(
+                        volume -> volume.template() != null && volume.shownId().equals(shownId));
     }
 }

@@ -1,6 +1,7 @@
 package io.holdfast.manager.search;
 
 import io.holdfast.manager.view.DisplayNames;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What somebody has typed, and how well a text matches it. */
@@ -18,6 +19,7 @@ final class SearchText {
     private static final int SHORTEST_MAC = 4;
 
     private final String folded;
+    private final List<String> words;
 
     /** Empty: it is no part of a MAC address. */
     private final String macDigits;
@@ -26,6 +28,7 @@ final class SearchText {
         StringBuilder plain = new StringBuilder();
         DisplayNames.composed(typed).chars().forEach(character -> plain.append(fold((char) character)));
         folded = plain.toString();
+        words = List.of(folded.strip().split(" +", -1));
         String digits = folded.replaceAll("[:. -]", "");
         // Dots as in 5254.0012.3456; with shorter groups it is an IPv4 address.
         boolean mac = folded.matches("[0-9a-f: -]+|[0-9a-f]{0,4}\\.?[0-9a-f]{4}(\\.[0-9a-f]{0,4})?");
@@ -44,11 +47,11 @@ final class SearchText {
     }
 
     /** Copies nothing: a search reads the notes of 20,000 VMs. */
-    private int indexIn(String text) {
-        int length = folded.length();
+    private static int indexIn(String text, String sought) {
+        int length = sought.length();
         for (int start = 0, last = text.length() - length; start <= last; start++) {
             int same = 0;
-            while (same < length && fold(text.charAt(start + same)) == folded.charAt(same)) {
+            while (same < length && fold(text.charAt(start + same)) == sought.charAt(same)) {
                 same++;
             }
             if (same == length) {
@@ -61,7 +64,14 @@ final class SearchText {
     /** Null: not at all. */
     @Nullable
     Fit fit(String text) {
-        return fit(indexIn(text), text.length() == folded.length());
+        return fit(indexIn(text, folded), text.length() == folded.length()) instanceof Fit whole
+                ? whole
+                : fitOfWords(text);
+    }
+
+    /** Chinese names have no blanks, but people type one between two of their words. */
+    private @Nullable Fit fitOfWords(String text) {
+        return words.size() > 1 && words.stream().allMatch(word -> indexIn(text, word) >= 0) ? Fit.PART : null;
     }
 
     /** @param mac as it is stored: in lower case, with colons */
@@ -84,7 +94,7 @@ final class SearchText {
     /** The words of a long text around its match, in one line. */
     String excerpt(String text) {
         int length = text.codePointCount(0, text.length());
-        int at = text.codePointCount(0, Math.max(0, indexIn(text)));
+        int at = text.codePointCount(0, Math.max(0, indexIn(text, words.getFirst())));
         int from = Math.max(0, at - AROUND);
         int to = Math.min(length, at + folded.length() + AROUND);
         String part = text.substring(text.offsetByCodePoints(0, from), text.offsetByCodePoints(0, to));

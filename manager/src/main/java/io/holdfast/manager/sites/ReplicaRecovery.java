@@ -68,7 +68,7 @@ final class ReplicaRecovery {
         NewTask task(Vm vm) {
             return NewTask.of(
                     TaskKind.REPLICA_RECOVERY,
-                    Task.Subject.of(vm),
+                    Task.Subject.byName(vm),
                     "",
                     references(Step.ORDERED, null, 0).toArray());
         }

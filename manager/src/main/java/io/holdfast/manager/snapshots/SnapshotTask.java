@@ -99,7 +99,7 @@ final class SnapshotTask implements Follower {
             return Progress.DONE;
         }
         String vm = Task.Subject.of(state, snapshot.vm()).name();
-        Words why = Words.of(Message.SNAPSHOT_BROKE_OFF, List.of(vm, snapshot.name(), snapshot.problem()));
+        Words why = Words.of(Message.SNAPSHOT_BROKE_OFF, List.of(vm, snapshot.title(), snapshot.problem()));
         return SnapshotHolds.orphaned(snapshot) ? Progress.interrupted(why) : Progress.failed(why);
     }
 }

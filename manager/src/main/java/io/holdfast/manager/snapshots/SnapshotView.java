@@ -42,7 +42,7 @@ public final class SnapshotView {
                 snapshot.stage() == Snapshot.Stage.READY && !snapshot.problem().isEmpty();
         Api.Text problem = snapshot.problem().isEmpty() || snapshot.inRun()
                 ? null
-                : Texts.of(Message.SNAPSHOT_BROKE_OFF, List.of(vm, snapshot.name(), snapshot.problem()));
+                : Texts.of(Message.SNAPSHOT_BROKE_OFF, List.of(vm, snapshot.title(), snapshot.problem()));
         return new Api.VmSnapshot()
                 .id(snapshot.id().value())
                 .name(snapshot.name())

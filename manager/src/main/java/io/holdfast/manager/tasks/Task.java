@@ -41,6 +41,11 @@ public record Task(
         public static final Subject MANAGEMENT = new Subject("management", "", "Holdfast");
 
         public static Subject of(Vm vm) {
+            return new Subject("vm", vm.id().value(), vm.title());
+        }
+
+        /** For work that finds its VM by this name later. */
+        public static Subject byName(Vm vm) {
             return new Subject("vm", vm.id().value(), vm.name());
         }
 

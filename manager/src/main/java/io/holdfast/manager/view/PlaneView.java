@@ -156,6 +156,7 @@ public final class PlaneView {
                         .network(bridge.network())
                         .bridge(bridge.bridge())
                         .mtu(bridge.mtu() > 0 ? Long.valueOf(bridge.mtu()) : null)
+                        .uplinksDown(health.networksDown().containsKey(bridge.network()) ? true : null)
                         .fault(bridgeFault(host, health, bridge.network())))
                 .toList();
     }

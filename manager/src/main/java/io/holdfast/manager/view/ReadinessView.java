@@ -56,7 +56,7 @@ public final class ReadinessView {
                 new Api.Prediction.VmsItem().vm(References.vm(state, vm.vm())).from(host(state, vm.from()));
         return vm.why() == null
                 ? result.downMillis(vm.downMillis()).to(host(state, vm.to()))
-                : result.staysDown(Texts.of(vm.why()));
+                : result.staysDown(Texts.of(vm.why())).runsOn(vm.runsOn() ? true : null);
     }
 
     private static Api.@Nullable Reference host(State state, @Nullable HostId id) {

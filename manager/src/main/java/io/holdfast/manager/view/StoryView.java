@@ -6,6 +6,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.Removals;
 import io.holdfast.core.State;
 import io.holdfast.core.availability.ServiceMeter;
+import io.holdfast.core.drill.DrillReview;
 import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.Evidence;
 import io.holdfast.core.inventory.ClusterId;
@@ -67,6 +68,7 @@ public final class StoryView {
                 .host(host(state, first))
                 .hosts(failover.hosts().stream().map(id -> host(state, id)).toList())
                 .verdict(Texts.code(failover.verdict()))
+                .drill(isDrill(failover) ? true : null)
                 .state(word(failover))
                 .startedAt(Texts.instant(failover.suspectedWallMillis()))
                 .endedAt(Texts.instant(failover.closedWallMillis()))
@@ -137,6 +139,23 @@ public final class StoryView {
             }
         }
         return List.copyOf(services.values());
+    }
+
+    /** A drill tells of each run that it is about to end, before the failover begins. */
+    private boolean isDrill(Failover failover) {
+        if (failover.vms().isEmpty()) {
+            return false;
+        }
+        VmOutcome first = failover.vms().getFirst();
+        var before = new TimelineQuery.Period(
+                failover.suspectedWallMillis() - DrillReview.ACT_MILLIS, failover.openedWallMillis() + 1);
+        return ledger
+                .timeline(
+                        new TimelineQuery(null, null, first.vm().value(), null, null, null, LAST_LINES).during(before))
+                .stream()
+                .map(TimelineRecord::entry)
+                .anyMatch(line -> (line.message() == Message.DRILL_KILLS || line.message() == Message.DRILL_CUTS_POWER)
+                        && line.arguments().get(1).equals(Long.toString(first.fromRun())));
     }
 
     private static String word(Failover failover) {

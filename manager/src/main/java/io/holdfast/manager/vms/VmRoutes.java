@@ -31,6 +31,7 @@ import io.holdfast.manager.moves.MoveTask;
 import io.holdfast.manager.problem.InventoryProblem;
 import io.holdfast.manager.problem.ProblemException;
 import io.holdfast.manager.problem.ProblemText;
+import io.holdfast.manager.problem.Texts;
 import io.holdfast.manager.problem.Words;
 import io.holdfast.manager.readiness.AdmissionControl;
 import io.holdfast.manager.store.AuditedRequest;
@@ -50,6 +51,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Virtual machines. */
@@ -64,6 +66,7 @@ public final class VmRoutes {
     private final CloneSnapshots clones;
     private final Customizer customizer;
     private final VmCreations creations;
+    private final GuestStarts starts;
     private final AdmissionControl admission;
     private final LastPolicy lastPolicy;
     private final StaticAddresses addresses;
@@ -83,9 +86,11 @@ public final class VmRoutes {
             Customizer customizer,
             CloneSnapshots clones,
             VmCreations creations,
+            GuestStarts starts,
             Consumer<VmId> deleted) {
         this.deleted = deleted;
         this.creations = creations;
+        this.starts = starts;
         this.customizer = customizer;
         this.clones = clones;
         this.runs = runs;
@@ -109,6 +114,7 @@ public final class VmRoutes {
                 Route.get("/vms/{vm}", this::show),
                 Route.patch("/vms/{vm}", this::change),
                 Route.delete("/vms/{vm}", this::remove),
+                Route.get("/vms/{vm}/deletion", this::previewRemoval),
                 Route.post("/vms/{vm}/actions/start", this::start),
                 Route.post("/vms/{vm}/actions/stop", this::stop),
                 Route.post("/vms/{vm}/actions/disc", this::disc),
@@ -135,7 +141,12 @@ public final class VmRoutes {
 
     private void show(Context context) {
         var found = directory.vm(context.pathParam("vm"));
-        Answers.json(context, shown(found.loop().state(), found.thing()));
+        State state = found.loop().state();
+        Api.Vm vm = new Api.Vm(shown(state, found.thing()));
+        long started = vm.state().equals("running")
+                ? starts.wallMillis(state, found.thing().id())
+                : 0;
+        Answers.json(context, started == 0 ? vm : vm.since(Texts.instant(started)));
     }
 
     private ObjectNode shown(State state, Vm vm) {
@@ -320,11 +331,48 @@ public final class VmRoutes {
                         state -> new Answer(204, "")));
         if (!found.loop().state().vms().containsKey(vm.id())) {
             deleted.accept(vm.id());
+            starts.forget(vm.id());
         }
         if (!keepsFirmware) {
             works.firmware().remove(context, found.loop(), vm);
         }
         given.forEach(volume -> works.discard(context, found.loop(), volume));
+    }
+
+    private void previewRemoval(Context context) {
+        var found = directory.vm(context.pathParam("vm"));
+        State state = found.loop().state();
+        Vm vm = found.thing();
+        List<Volume> own = ownVolumes(state, vm.id());
+        List<Api.VmDeletion.DisksItem> disks = vm.guestDisks().stream()
+                .map(disk -> new Api.VmDeletion.DisksItem()
+                        .id(disk.id())
+                        .volume(own.stream()
+                                .filter(volume -> volume.is(disk))
+                                .map(Volume::name)
+                                .findFirst()
+                                .orElse(null)))
+                .toList();
+        List<String> detached = detachedVolumes(state, vm)
+                .filter(Rights.present().seenVolumes(state))
+                .map(Volume::name)
+                .sorted()
+                .toList();
+        Answers.json(context, new Api.VmDeletion().disks(disks).detached(detached));
+    }
+
+    /** Those that no VM has, and that were made for this one or are in its snapshots. A revert leaves such volumes. */
+    private static Stream<Volume> detachedVolumes(State state, Vm vm) {
+        Pattern made = Pattern.compile(Pattern.quote(vm.name()) + "-disk\\d+(-\\d+)?");
+        List<Disk> former = state.snapshots().values().stream()
+                .filter(snapshot -> snapshot.vm().equals(vm.id()))
+                .flatMap(snapshot -> snapshot.disks().stream())
+                .toList();
+        return state.volumes().values().stream()
+                .filter(volume ->
+                        made.matcher(volume.name()).matches() || former.stream().anyMatch(volume::is))
+                .filter(volume -> state.vms().values().stream()
+                        .noneMatch(other -> other.disks().stream().anyMatch(volume::is)));
     }
 
     /** A disk that stays may open only with the keys in the TPM. */

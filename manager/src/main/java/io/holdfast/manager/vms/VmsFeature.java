@@ -51,6 +51,7 @@ public final class VmsFeature {
                                 creations::needs,
                                 frame.directory().operations()),
                         creations,
+                        new GuestStarts(frame.ledger()),
                         deleted)
                 .routes());
         frame.serve(new RestartRoutes(frame.directory(), frame.writes(), view, admission).routes());

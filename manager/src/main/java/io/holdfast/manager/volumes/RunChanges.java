@@ -275,6 +275,12 @@ public final class RunChanges {
             Vm wanted = vm(judged(before, request), id);
             Run run = answering(before, wanted);
             if (run != null && tell.apply(wanted, run) instanceof Work.Failed failed) {
+                if (failed.notConnected()) {
+                    throw ProblemException.of(ProblemText.CHANGE_NO_HOST, wanted.name(), failed.host());
+                }
+                if (failed.runIsElsewhere()) {
+                    throw ProblemException.of(ProblemText.VM_IN_TRANSITION, wanted.name());
+                }
                 ProblemText text = failed.refused() ? ProblemText.CHANGE_REFUSED : ProblemText.CHANGE_UNCONFIRMED;
                 throw ProblemException.of(text, wanted.name(), failed.host(), failed.reason());
             }

@@ -282,7 +282,7 @@ public final class SnapshotWorks {
     }
 
     private static ProblemException left(State state, Snapshot snapshot) {
-        return ProblemException.of(ProblemText.SNAPSHOT_LEFT, snapshot.name(), vmName(state, snapshot));
+        return ProblemException.of(ProblemText.SNAPSHOT_LEFT, snapshot.title(), vmName(state, snapshot));
     }
 
     private static String vmName(State state, Snapshot snapshot) {
@@ -312,13 +312,25 @@ public final class SnapshotWorks {
 
     private static void finishDeleting(ClusterLoop loop, Store store, Snapshot snapshot, @Nullable LongCall call) {
         SnapshotId id = snapshot.id();
+        HostCalls.Work work = outcome(call);
         try {
-            boolean ignored = frozen(loop.state(), snapshot, outcome(call));
+            boolean ignored = frozen(loop.state(), snapshot, work);
         } catch (ProblemException failed) {
-            store.carryOut("SnapshotBrokeOff", new Request.SnapshotBrokeOff(id, String.valueOf(failed.getMessage())));
+            store.carryOut("SnapshotBrokeOff", new Request.SnapshotBrokeOff(id, cause(work)));
             throw failed;
         }
         store.carryOut("ForgetSnapshot", new Request.ForgetSnapshot(id));
+    }
+
+    /** Only the cause is stored: the sentence that shows it gives its own advice. */
+    private static String cause(HostCalls.Work work) {
+        if (!(work instanceof HostCalls.Work.Failed failed) || failed.runIsElsewhere()) {
+            return VolumeText.CAUSE_VM_LEFT.of().asArgument();
+        }
+        return (failed.notConnected()
+                        ? VolumeText.CAUSE_NOT_CONNECTED.of(failed.host())
+                        : VolumeText.CAUSE_ON_HOST.of(failed.host(), failed.reason()))
+                .asArgument();
     }
 
     /** Has the run of another VM remove a snapshot of a deleted VM from this disk. */
@@ -372,10 +384,13 @@ public final class SnapshotWorks {
         return switch (work) {
             case HostCalls.Work.Done done -> done.result().getGuestFrozen();
             case HostCalls.Work.NoHost ignored -> throw left(state, snapshot);
+            case HostCalls.Work.Failed failed when failed.runIsElsewhere() -> throw left(state, snapshot);
+            case HostCalls.Work.Failed failed
+            when failed.notConnected() -> throw ProblemException.of(ProblemText.HOST_NOT_CONNECTED, failed.host());
             case HostCalls.Work.Failed failed ->
                 throw ProblemException.of(
                         ProblemText.SNAPSHOT_FAILED,
-                        snapshot.name(),
+                        snapshot.title(),
                         vmName(state, snapshot),
                         failed.host(),
                         failed.reason());

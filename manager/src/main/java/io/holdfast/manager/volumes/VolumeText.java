@@ -5,6 +5,9 @@ import io.holdfast.manager.problem.Catalogue;
 /** Answers to work on volumes. */
 enum VolumeText implements Catalogue {
     DISK_MOVE_FAILED,
+    CAUSE_VM_LEFT,
+    CAUSE_NOT_CONNECTED,
+    CAUSE_ON_HOST,
     DISK_MOVE_RUN_ENDED,
     IMPORT_DRIVERS_X86,
     IMPORT_NO_CONVERTER,

@@ -126,7 +126,10 @@ final class Imports implements Follower {
                 .map(volume -> volume.id().value())
                 .toArray();
         return NewTask.of(
-                        TaskKind.IMPORT, Task.Subject.of(order.vm()), order.original() == null ? "" : VSPHERE, volumes)
+                        TaskKind.IMPORT,
+                        Task.Subject.byName(order.vm()),
+                        order.original() == null ? "" : VSPHERE,
+                        volumes)
                 .runBy(order.id(), job, () -> {
                     started.set(true);
                     jobs.put(order.id(), job);

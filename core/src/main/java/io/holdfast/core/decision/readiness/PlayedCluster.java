@@ -108,6 +108,11 @@ final class PlayedCluster {
         return result;
     }
 
+    /** Only of a host that has reported, such as one of {@link #serving}. */
+    PlayedHost host(HostId id) {
+        return requireNonNull(hosts.get(id));
+    }
+
     /** The reports after so many more milliseconds. */
     List<Event> reports(Now now, long millis, LeaseProfile lease, long epoch) {
 

@@ -76,8 +76,7 @@ final class PlayedHost {
     }
 
     private boolean lacksDisk(VmId vm) {
-        return requireNonNull(vms.get(vm)).writableDatastores().stream()
-                .anyMatch(datastore -> lacks(Outage.Plane.STORAGE, datastore.value()));
+        return lostDatastore(vm) != null;
     }
 
     boolean renews(DatastoreId datastore) {
@@ -142,6 +141,28 @@ final class PlayedHost {
                         || (!lacksDisk(vm)
                                 && requireNonNull(vms.get(vm)).connectedNetworks().stream()
                                         .noneMatch(network -> lacks(Outage.Plane.BUSINESS, network))));
+    }
+
+    /** The network that a guest here has lost although it runs and has its disks; null: there is none. */
+    @Nullable
+    String lostNetwork(VmId vm) {
+        boolean runsHere =
+                power && runs.values().stream().anyMatch(run -> run.vm().equals(vm) && run.state() == VmState.RUNNING);
+        return !runsHere || lacksDisk(vm)
+                ? null
+                : requireNonNull(vms.get(vm)).connectedNetworks().stream()
+                        .filter(network -> lacks(Outage.Plane.BUSINESS, network))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** A datastore of this VM that the outage has taken from this host; null: there is none. */
+    @Nullable
+    DatastoreId lostDatastore(VmId vm) {
+        return requireNonNull(vms.get(vm)).writableDatastores().stream()
+                .filter(datastore -> lacks(Outage.Plane.STORAGE, datastore.value()))
+                .findFirst()
+                .orElse(null);
     }
 
     /**

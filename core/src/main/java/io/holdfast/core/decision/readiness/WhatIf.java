@@ -21,11 +21,16 @@ import io.holdfast.core.guests.ProbeSight;
 import io.holdfast.core.guests.Service;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.ClusterSettings;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.RequestedState;
+import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.readiness.Check;
+import io.holdfast.core.readiness.Evacuation;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Mark;
 import io.holdfast.core.readiness.Outage;
@@ -34,13 +39,17 @@ import io.holdfast.core.readiness.Topic;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
+import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Sentence;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,11 +136,45 @@ public final class WhatIf {
         before.forEach((vm, from) -> {
             HostId to = after.get(vm);
             if (!from.equals(to) || downMillis.containsKey(vm)) {
-                vms.add(new Prediction.OfVm(
-                        vm, from, to, downMillis.getOrDefault(vm, 0L), to == null ? whyDown(vm) : null));
+                Sentence why = to == null ? whyDown(vm, from) : null;
+                String network = cluster.host(from).lostNetwork(vm);
+                boolean runsOn = why != null && network != null;
+                if (why != null && network != null) {
+                    why = new Sentence(Message.PLAYED_RUNS_CUT_OFF, List.of(network, why.asArgument()));
+                }
+                vms.add(new Prediction.OfVm(vm, from, to, downMillis.getOrDefault(vm, 0L), why, runsOn));
             }
         });
         return new Prediction(zero, timeline, vms, reserve, complete);
+    }
+
+    /** Lets changes that begin work on these hosts take effect. In the place of {@link #play}. */
+    public Evacuation evacuate(Collection<HostId> hosts) {
+        boolean complete = runUntilCalm();
+        Map<VmId, HostId> after = cluster.serving();
+        Set<VmId> migrated = timeline.stream()
+                .filter(line -> line.message() == Message.MOVE_DONE)
+                .map(TimelineEntry::vm)
+                .collect(Collectors.toSet());
+        List<Evacuation.OfVm> vms = new ArrayList<>();
+        before.forEach((vm, from) -> {
+            if (hosts.contains(from)) {
+                Evacuation.Fate fate = fate(vm, after.get(vm), hosts, migrated.contains(vm));
+                boolean unresolved = fate == Evacuation.Fate.BLOCKS || fate == Evacuation.Fate.DOWN;
+                vms.add(new Evacuation.OfVm(vm, fate, unresolved ? whyDown(vm, from) : null));
+            }
+        });
+        return new Evacuation(vms, complete);
+    }
+
+    /** @param to where it is up in the end; null: nowhere */
+    private Evacuation.Fate fate(VmId vm, @Nullable HostId to, Collection<HostId> left, boolean migrated) {
+        if (to == null) {
+            boolean frozen = state.hostWork().values().stream()
+                    .anyMatch(work -> work.frozen().contains(vm));
+            return frozen ? Evacuation.Fate.FREEZE : Evacuation.Fate.DOWN;
+        }
+        return left.contains(to) ? Evacuation.Fate.BLOCKS : migrated ? Evacuation.Fate.MIGRATE : Evacuation.Fate.COLD;
     }
 
     /** The state when the changes have taken effect. In the place of {@link #play}. */
@@ -202,16 +245,31 @@ public final class WhatIf {
         }
     }
 
-    private Sentence whyDown(VmId vm) {
+    private Sentence whyDown(VmId vm, HostId from) {
         if (!state.leading()) {
             return new Sentence(Message.PLAYED_NO_MANAGER, List.of());
         }
         Recovery recovery = state.recoveries().get(vm);
         Move move = state.moves().get(vm);
         Waiting why = recovery != null ? recovery.waiting() : move != null ? move.waiting() : null;
-        return why == null
-                ? new Sentence(Message.PLAYED_LEFT_ALONE, List.of())
-                : new Sentence(why.reason().message(), why.arguments());
+        if (why != null) {
+            return new Sentence(why.reason().message(), why.arguments());
+        }
+        Vm its = requireNonNull(state.vms().get(vm));
+        if (state.cluster().settings().haMode() != HaMode.ACTIVE) {
+            return new Sentence(Message.WAIT_HA_PAUSED, List.of());
+        }
+        if (its.requested() == RequestedState.IGNORED) {
+            return new Sentence(Message.PLAYED_UNMANAGED, List.of());
+        }
+        if (its.priority() == RestartPriority.NEVER && cluster.host(from).lostNetwork(vm) == null) {
+            return new Sentence(Message.PLAYED_NEVER_RESTARTED, List.of());
+        }
+        return cluster.host(from).lostDatastore(vm) instanceof DatastoreId lost
+                ? new Sentence(
+                        Message.PLAYED_AWAITS_DATASTORE,
+                        List.of(requireNonNull(state.datastores().get(lost)).name()))
+                : new Sentence(Message.PLAYED_LEFT_ALONE, List.of());
     }
 
     /** False: a limit was reached first. */

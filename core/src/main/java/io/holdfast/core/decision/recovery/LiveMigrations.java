@@ -372,12 +372,16 @@ public final class LiveMigrations {
         if (move == null) {
             return;
         }
-        turn.tell(
-                Message.MOVE_FAILED,
-                About.of(source.host(), move.vm()),
-                turn.name(move.vm()),
-                turn.name(source.host()),
-                move.lastError());
+        About about = About.of(source.host(), move.vm());
+        boolean stopped = turn.vms().get(move.vm()) instanceof Vm vm
+                && (vm.requested() == RequestedState.STOPPED || vm.requested() == RequestedState.DISABLED)
+                && (move.lastError().isEmpty() || turn.stops.containsKey(RunKey.of(source)));
+        if (stopped) {
+            turn.tell(Message.MOVE_ENDED_BY_STOP, about, turn.name(move.vm()));
+        } else {
+            String why = move.lastError().isEmpty() ? Message.MOVE_TARGET_ENDED.asArgument() : move.lastError();
+            turn.tell(Message.MOVE_FAILED, about, turn.name(move.vm()), turn.name(source.host()), why);
+        }
         HostId target = move.target();
         if (move.why() == Move.Why.OPERATOR || target == null) {
             turn.removeMove(move.vm());
