@@ -311,6 +311,17 @@ class FourEyesTest {
     }
 
     @Test
+    void yesOfAPersonWhoIsSwitchedOffCountsNoMore() {
+        vm("left");
+        try (RestClient leaver = new RestClient(root.manager.restPort(), RolesTest.sessionOf(root, "leaver"))) {
+            assertThat(ask(leaver, "DELETE /vms/left", null).code()).isEqualTo(WAITS);
+        }
+        done(root, "PATCH /accounts/leaver", "{'enabled': false}");
+        assertThat(second.get("/approvals").body().toString()).doesNotContain("leaver");
+        assertThat(ask(second, "DELETE /vms/left", null).code()).isEqualTo(WAITS);
+    }
+
+    @Test
     void secondPersonTypesTheRecoveryKeyAgain() throws Exception {
         JsonNode made = ask(first, "POST /encryption/recovery-key", null).body();
         String key = made.path("recoveryKey").asText();

@@ -73,7 +73,7 @@ public final class FourEyes {
             return new Verdict.NoPerson();
         }
         Alarm alarm = new Alarm(Message.ALARM_SECOND_PERSON, subject, List.of(person, deed), now);
-        Reminder first = accounts.reminder(alarm).orElse(null);
+        Reminder first = accounts.reminder(alarm).filter(this::counts).orElse(null);
         if (first != null && !first.by().equals(person)) {
             accounts.settle(first);
             changed.accept(first.alarm(), false);
@@ -84,6 +84,11 @@ public final class FourEyes {
         return new Verdict.Waits();
     }
 
+    /** The yes of a person who has been switched off or removed since counts no more. */
+    private boolean counts(Reminder first) {
+        return accounts.find(first.by()).filter(Account::enabled).isPresent();
+    }
+
     /** The person whom a caller counts as: a token counts as its maker. */
     public String person(Caller caller) {
         return signIn.owner(caller);
@@ -92,7 +97,7 @@ public final class FourEyes {
     /** Returns the requests that wait and can be approved. Those of release 0.4.0 can only be repeated. */
     public List<Reminder> waiting() {
         return accounts.reminders().stream()
-                .filter(reminder -> !reminder.sealedRequest().isEmpty())
+                .filter(reminder -> !reminder.sealedRequest().isEmpty() && counts(reminder))
                 .toList();
     }
 
