@@ -140,6 +140,7 @@ class FourEyesTest {
                 first,
                 "PATCH /clusters/default",
                 "{'startsPerHost': 3, 'acceptWithoutWatchdog': false, 'brake': {'windowMillis': 90000}}");
+        done(first, "PATCH /clusters/default", "{'antiSpoofing': {'business': true}}");
         done(first, "PATCH /hosts/host2", "{'rack': 'r1'}");
         done(first, "PUT /backup-policies/more", "{'repository': 'nas', 'tag': 'none'}");
         done(

@@ -299,7 +299,9 @@ public final class Stakes {
     }
 
     private static boolean weakens(Context context, ClusterSettings before) {
-        ClusterSettings after = ClusterChange.read(Fields.of(context.body())).apply(before);
+        // The route reads that field by itself.
+        String settings = body(context).without("antiSpoofing").toString();
+        ClusterSettings after = ClusterChange.read(Fields.of(settings)).apply(before);
         return (after.acceptLeaseWithoutWatchdog() && !before.acceptLeaseWithoutWatchdog())
                 || after.brake().sharePercent() > before.brake().sharePercent()
                 || after.brake().minimumHosts() > before.brake().minimumHosts()
