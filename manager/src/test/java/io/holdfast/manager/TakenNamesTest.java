@@ -1,6 +1,5 @@
 package io.holdfast.manager;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,23 +15,11 @@ import org.junit.jupiter.api.Test;
 
 /** Adding never replaces. A plain PUT still does. */
 class TakenNamesTest extends BackupRoutesRig {
-    /** What creates something that has no name of the caller's choice, or is tried in another test. */
-    private static final Map<String, String> NOT_SENT_TWICE = Map.ofEntries(
-            entry("PUT /clusters/{cluster}/rules/{rule}", "repeatedRequestGetsItsAnswerAgain"),
-            entry("PUT /waves/{wave}", "WaveTest"),
-            entry("POST /session/passkeys", "a name is only a note, and replaces nothing"),
-            entry("POST /session/second-factor", "no name"),
-            entry("POST /accounts/{account}/link", "no name"),
-            entry("POST /hosts/{host}/enrolment", "no name"),
-            entry("POST /vms/{vm}/disk-exports", "no name"),
-            entry("POST /vms/{vm}/screen", "no name"),
-            entry("POST /vms/{vm}/console", "no name"),
-            entry("POST /silences", "no name"),
-            entry("POST /tasks", "no name"),
-            entry("POST /clusters/{cluster}/selftest", "no name"),
-            entry("POST /clusters/{cluster}/drill-schedules", "no name"),
-            entry("POST /management/spares", "the machine has its own name"),
-            entry("POST /approvals/{approval}/actions/approve", "it carries out another route"));
+    /** Each with the test that sends it twice, or with the reason why none must. */
+    private static final Map<String, String> NOT_SENT_TWICE = Map.of(
+            "PUT /clusters/{cluster}/rules/{rule}", "repeatedRequestGetsItsAnswerAgain",
+            "PUT /waves/{wave}", "WaveTest",
+            "POST /session/passkeys", "its name is only a note, and replaces nothing");
 
     private final List<String> sentTwice = new ArrayList<>();
 
@@ -41,6 +28,8 @@ class TakenNamesTest extends BackupRoutesRig {
         sentTwice.add("POST " + path);
         RestClient.Answer made = manager.post(path, first.replace('\'', '"'));
         assertThat(made.status()).as("%s: %s", path, made.body()).isIn(201, 202);
+        // What is still being made is refused for that, and not for its name.
+        until(() -> !manager.get(list).items().findValuesAsText("stage").contains("creating"));
         int count = manager.get(list).items().size();
         RestClient.Answer refused = manager.post(path, second.replace('\'', '"'));
         assertThat(refused.status()).as("%s: %s", path, refused.body()).isIn(409, 422);
@@ -109,9 +98,15 @@ class TakenNamesTest extends BackupRoutesRig {
                 .isEmpty();
     }
 
+    /** Whether it creates something under a name of the caller's choice. */
     private static boolean creates(ApiDocument.Operation operation) {
-        return operation.name().matches("PUT .*}")
-                || (operation.described().get("responses") instanceof Map<?, ?> answers && answers.containsKey("201"));
+        if (!(operation.described().get("requestBody") instanceof Map<?, ?> body)
+                || !ApiDocument.map(operation.described().get("responses")).containsKey("201")) {
+            return operation.name().matches("PUT .*}");
+        }
+        Object json = ApiDocument.map(DOCUMENT.resolved(body).get("content")).get("application/json");
+        return DOCUMENT.resolved(ApiDocument.map(json).get("schema")).get("properties") instanceof Map<?, ?> fields
+                && fields.containsKey("name");
     }
 
     @Test
