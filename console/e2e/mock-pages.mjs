@@ -1,6 +1,7 @@
 // What the mock answers for the pages that only read: invented figures in the shapes of openapi.yaml.
 import { readFileSync } from "node:fs";
 import yaml from "js-yaml";
+import { report } from "./mock-report.mjs";
 
 const gib = 1024 ** 3;
 const ago = (hours) => new Date(Date.now() - hours * 3_600_000).toISOString();
@@ -53,8 +54,12 @@ function performance() {
 }
 
 const answers = {
+  "/report": report,
   "/hosts/{host}/performance": performance(),
-  "/vms/{vm}/performance": performance(),
+  "/vms/{vm}/performance": {
+    ...performance(),
+    guestMemoryBytes: performance().memoryBytes.map((bytes) => bytes && bytes / 2),
+  },
   "/devices": {
     items: [
       {

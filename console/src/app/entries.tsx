@@ -38,6 +38,7 @@ const entries: readonly Entry[] = [
     pages: [
       { to: "/vms", key: "vms" },
       { to: "/templates", key: "templates", on: "some-folder" },
+      { to: "/report", key: "report" },
     ],
     also: "/folders",
   },

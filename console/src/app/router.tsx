@@ -54,6 +54,11 @@ const vmsRoute = createRoute({
   path: "/vms",
   component: lazyRouteComponent(() => import("../vms/VmsPage"), "VmsPage"),
 });
+const reportRoute = createRoute({
+  getParentRoute: () => rootRoute,
+  path: "/report",
+  component: lazyRouteComponent(() => import("../report/ReportPage"), "ReportPage"),
+});
 const templatesRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/templates",
@@ -254,6 +259,7 @@ export const router = createRouter({
     hostPerformanceRoute,
     vmsRoute,
     templatesRoute,
+    reportRoute,
     vmPerformanceRoute,
     screenRoute,
     consoleRoute,

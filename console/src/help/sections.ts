@@ -29,6 +29,7 @@ export const sections: Record<string, string> = {
   "/vms/$vmName/console": "guides/virtual-machines#the-serial-console",
   "/snapshots": "guides/snapshots",
   "/templates": "guides/templates#templates",
+  "/report": "guides/report",
   "/folders/$folderId": "guides/folders#folders",
   "/datastores": "guides/datastores#which-kind",
   "/datastores/$datastoreName": "guides/datastores",

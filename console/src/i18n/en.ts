@@ -11,6 +11,7 @@ import { hostNetworksEn, networksEn, policyEn } from "./networkTexts";
 import { passthroughEn } from "./passthroughTexts";
 import { performanceEn } from "./performanceTexts";
 import { readinessEn } from "./readiness.en";
+import { reportEn } from "./reportTexts";
 import { rescueEn } from "./rescueTexts";
 import { restartEn } from "./restartTexts";
 import { servicesEn } from "./serviceTexts";
@@ -29,6 +30,7 @@ export const en = {
     hosts: "Hosts",
     vms: "Virtual machines",
     templates: "Templates",
+    report: "Report",
     datastores: "Datastores",
     volumes: "Disks and images",
     snapshots: "Snapshots",
@@ -280,6 +282,7 @@ export const en = {
     firmware: "Firmware",
   },
   templates: templatesEn,
+  estate: reportEn,
   customization: customizationEn,
   ...vmEn,
   ...vmPageEn,

@@ -12,6 +12,7 @@ import { hostNetworksZh, networksZh, policyZh } from "./networkTexts";
 import { passthroughZh } from "./passthroughTexts";
 import { performanceZh } from "./performanceTexts";
 import { readinessZh } from "./readiness.zh";
+import { reportZh } from "./reportTexts";
 import { rescueZh } from "./rescueTexts";
 import { restartZh } from "./restartTexts";
 import { servicesZh } from "./serviceTexts";
@@ -30,6 +31,7 @@ export const zh: Texts = {
     hosts: "主机",
     vms: "虚拟机",
     templates: "模板",
+    report: "报表",
     datastores: "数据存储",
     volumes: "磁盘与镜像",
     snapshots: "快照",
@@ -279,6 +281,7 @@ export const zh: Texts = {
     firmware: "固件",
   },
   templates: templatesZh,
+  estate: reportZh,
   customization: customizationZh,
   ...vmZh,
   ...vmPageZh,

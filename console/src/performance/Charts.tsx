@@ -12,7 +12,7 @@ const periods = ["live", "hour", "day", "week", "month", "year"] as const;
 
 const charts = [
   { name: "cpu", unit: "number", figures: ["cpuCores"] },
-  { name: "memory", unit: "bytes", figures: ["memoryBytes"] },
+  { name: "memory", unit: "bytes", figures: ["guestMemoryBytes", "memoryBytes"] },
   { name: "disk", unit: "rate", figures: ["readBytesPerSecond", "writtenBytesPerSecond"] },
   { name: "network", unit: "rate", figures: ["receivedBytesPerSecond", "sentBytesPerSecond"] },
   { name: "operations", unit: "number", figures: ["iops"] },
@@ -83,7 +83,9 @@ const Drawn = memo(function Drawn({ history }: { history: Schemas["Performance"]
           key={name}
           title={words.t(`performance.${name}`)}
           times={times}
-          lines={figures.map((figure) => ({ name: words.t(`performance.${figure}`), values: history[figure] }))}
+          lines={figures
+            .map((figure) => ({ figure, name: words.t(`performance.${figure}`), values: history[figure] ?? [] }))
+            .filter(({ figure, values }) => figure !== "guestMemoryBytes" || values.some((value) => value !== null))}
           show={units[unit]}
           isBytes={unit === "bytes" || unit === "rate"}
         />

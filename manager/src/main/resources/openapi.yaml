@@ -2516,6 +2516,19 @@ paths:
             application/json:
               schema: {type: object, required: [hostName, addresses], properties: {hostName: {type: string}, addresses: {type: array, items: {type: string}}, system: {type: string}}}
         default: {$ref: '#/components/responses/Problem'}
+  /report:
+    get:
+      operationId: getReport
+      x-role: viewer
+      x-scope: group
+      summary: The inventory, idle and oversized VMs, orphaned disks, the use of each folder, and the room that is left
+      parameters:
+        - {$ref: '#/components/parameters/InCluster'}
+        - {name: since, in: query, required: false, schema: {type: string, format: date-time}, description: 'Rounded to the nearest midnight of UTC. Default: 30 days before `until`'}
+        - {name: until, in: query, required: false, schema: {type: string, format: date-time}, description: 'Rounded likewise. Default: the end of today'}
+      responses:
+        '200': {description: As far as the caller sees it, content: {application/json: {schema: {$ref: '#/components/schemas/Report'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /start-order:
     get:
       operationId: listStartOrder
@@ -6990,6 +7003,103 @@ components:
         id: {type: string}
         name: {type: string}
         version: {type: string}
+    Report:
+      type: object
+      description: '`holdfast help report` says what each figure means'
+      required: [since, until, clusters, datastores, orphans, folders, vms]
+      properties:
+        since: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        clusters: {type: array, items: {$ref: '#/components/schemas/ReportCluster'}}
+        datastores: {type: array, items: {$ref: '#/components/schemas/ReportDatastore'}}
+        orphans: {type: array, items: {$ref: '#/components/schemas/ReportOrphan'}}
+        folders: {type: array, items: {$ref: '#/components/schemas/ReportFolder'}}
+        vms: {type: array, items: {$ref: '#/components/schemas/ReportVm'}}
+    ReportCluster:
+      type: object
+      required: [cluster, hosts, vms, sums, averageCpuCores, averageMemoryBytes, moreVms, moreVmsWithoutReserve]
+      properties:
+        cluster: {$ref: '#/components/schemas/Reference'}
+        hosts: {type: integer}
+        vms: {type: integer}
+        sums: {$ref: '#/components/schemas/HostSums'}
+        averageCpuCores: {type: number}
+        averageMemoryBytes: {type: integer, description: 'What the average running VM takes of a host'}
+        moreVms: {type: integer, description: 'An estimate of how many more such VMs fit while the reserve holds'}
+        moreVmsWithoutReserve: {type: integer}
+    ReportDatastore:
+      type: object
+      required: [datastore, cluster, promisedBytes, days]
+      properties:
+        datastore: {$ref: '#/components/schemas/Reference'}
+        cluster: {$ref: '#/components/schemas/Reference'}
+        promisedBytes: {type: integer}
+        days: {type: array, items: {$ref: '#/components/schemas/ReportFill'}, description: 'The last reading of each of the last 90 days'}
+        capacityBytes: {type: integer}
+        freeBytes: {type: integer}
+        growthBytesPerDay: {type: integer, description: 'Of the last 30 days; absent before the fourth day'}
+        fullAt: {type: string, format: date-time, description: 'Absent if it does not fill within five years'}
+    ReportFill:
+      type: object
+      required: [at, usedBytes, capacityBytes]
+      properties:
+        at: {type: string, format: date-time}
+        usedBytes: {type: integer}
+        capacityBytes: {type: integer}
+    ReportOrphan:
+      type: object
+      description: A disk that no VM, snapshot, template or copy needs
+      required: [id, name, datastore, sizeBytes, replaced]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        datastore: {$ref: '#/components/schemas/Reference'}
+        sizeBytes: {type: integer}
+        replaced: {type: boolean, description: 'A storage migration has left it'}
+    ReportFolder:
+      type: object
+      description: What the running VMs that lay directly in it have held in the period
+      required: [cluster, id, path, vmHours, vcpuHours, busyCoreHours, memoryGibHours, diskGibHours]
+      properties:
+        cluster: {$ref: '#/components/schemas/Reference'}
+        id: {type: string, description: 'Empty for the VMs in no folder'}
+        path: {type: string}
+        vmHours: {type: number}
+        vcpuHours: {type: number}
+        busyCoreHours: {type: number}
+        memoryGibHours: {type: number}
+        diskGibHours: {type: number, description: 'Also of VMs that are off'}
+    ReportVm:
+      type: object
+      required: [id, name, displayName, cluster, folder, host, state, system, contact, notes, tags, datastores, networks, macs, addresses, cpuCores, memoryBytes, diskBytes, snapshots, measuredHours, findings]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        displayName: {type: string}
+        cluster: {type: string}
+        folder: {type: string}
+        host: {type: string}
+        state: {type: string}
+        system: {type: string}
+        contact: {type: string}
+        notes: {type: string}
+        tags: {type: array, items: {type: string}}
+        datastores: {type: array, items: {type: string}}
+        networks: {type: array, items: {type: string}}
+        macs: {type: array, items: {type: string}}
+        addresses: {type: array, items: {type: string}}
+        cpuCores: {type: integer}
+        memoryBytes: {type: integer}
+        diskBytes: {type: integer}
+        snapshots: {type: integer}
+        measuredHours: {type: number}
+        findings: {type: array, items: {type: string}, description: '`idle`, `oversized-cpu`, `oversized-memory`, `no-agent`; later releases may add more'}
+        createdAt: {type: [string, 'null'], format: date-time}
+        template: {$ref: '#/components/schemas/TemplateOrigin'}
+        cpuAverageCores: {type: number}
+        cpuPeakCores: {type: number, description: 'Of its busiest minute'}
+        memoryAverageBytes: {type: integer, description: 'What its guest has used, without caches. Absent without a balloon driver'}
+        memoryPeakBytes: {type: integer}
     StartStep:
       type: object
       required: [id, name, displayName, step]
@@ -7034,6 +7144,7 @@ components:
         stepMillis: {type: integer, format: int64}
         cpuCores: {$ref: '#/components/schemas/Series'}
         memoryBytes: {$ref: '#/components/schemas/Series'}
+        guestMemoryBytes: {$ref: '#/components/schemas/Series'}
         receivedBytesPerSecond: {$ref: '#/components/schemas/Series'}
         sentBytesPerSecond: {$ref: '#/components/schemas/Series'}
         readBytesPerSecond: {$ref: '#/components/schemas/Series'}

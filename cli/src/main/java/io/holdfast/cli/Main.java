@@ -36,6 +36,7 @@ import io.holdfast.cli.monitoring.EventCommands;
 import io.holdfast.cli.monitoring.FailoverCommands;
 import io.holdfast.cli.monitoring.NotifyCommands;
 import io.holdfast.cli.monitoring.PerformanceCommands;
+import io.holdfast.cli.monitoring.ReportCommand;
 import io.holdfast.cli.monitoring.SearchCommand;
 import io.holdfast.cli.monitoring.StatusCommand;
 import io.holdfast.cli.monitoring.SupportCommands;
@@ -159,6 +160,7 @@ public final class Main {
         commands.put("status", () -> new StatusCommand(root));
         commands.put("search", () -> new SearchCommand(root));
         commands.put("performance", () -> new PerformanceCommands(root));
+        commands.put("report", () -> new ReportCommand(root));
         commands.put("check", () -> new CheckCommand(root));
         commands.put("availability", () -> new AvailabilityCommand(root));
         commands.put("forecast", () -> new ForecastCommand(root));

@@ -57,6 +57,7 @@ import io.holdfast.manager.renewal.CertificateRenewal;
 import io.holdfast.manager.renewal.RenewalFeature;
 import io.holdfast.manager.replay.FailoverRecords;
 import io.holdfast.manager.replay.RecordRoutes;
+import io.holdfast.manager.report.ReportFeature;
 import io.holdfast.manager.rescue.RescueFeature;
 import io.holdfast.manager.rules.RulesFeature;
 import io.holdfast.manager.search.SearchFeature;
@@ -171,6 +172,7 @@ record Features(
         frame.directory().operations().follow(VmCondition.IN_BACKUP, backups.queue()::beingBackedUp);
         frame.directory().operations().follow(VmCondition.IN_DISK_EXPORT, exports::beingRead);
         PerformanceFeature.add(frame, performance);
+        ReportFeature.add(frame, performance, readiness);
         ThresholdWatch.add(frame);
         RulesFeature.add(frame);
         ServicesFeature.add(frame, readiness);

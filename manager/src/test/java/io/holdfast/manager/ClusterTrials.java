@@ -111,6 +111,8 @@ final class ClusterTrials {
         });
         trials.type("performance host $host");
         trials.type("performance vm vm1");
+        trials.type("report", "shared");
+        trials.type("report vms --since 7d", "vm1");
         trials.type("host set host1 --rack a1", "host1");
         trials.type("host set host1 --site north", "host1");
         trials.type("host set host2 --site south", "host2");

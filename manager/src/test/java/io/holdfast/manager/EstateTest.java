@@ -8,6 +8,8 @@ import io.holdfast.protocol.agent.VolumeUse;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +66,58 @@ class EstateTest {
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("holdfast.db"));
                 var one = connection.createStatement()) {
             one.execute(statement);
+        }
+    }
+
+    @Test
+    void theReportKnowsOrphansAndKeepsADeletedVmsHoursForThoseWhoSeeItsFolder() {
+        send("POST", "/folders", "{'name': 'Shop'}");
+        for (String name : List.of("kept", "gone", "mould")) {
+            addVm(name, name);
+        }
+        send("PATCH", "/vms/kept", "{'folder': 'Shop', 'cpuCores': 2}");
+        send("PATCH", "/vms/gone", "{'folder': 'Shop'}");
+        send("POST", "/vms/mould/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
+        send("POST", "/volumes", "{'datastore': 'shared', 'name': 'golden', 'templateOf': 'mould'}");
+        send("POST", "/vms/kept/actions/start", "");
+        send("POST", "/vms/gone/actions/start", "");
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> texts("/vms?state=running", "/name").size() == 2);
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            agents.clock.pass(Duration.ofMinutes(1));
+            return !send("GET", "/report", null).path("folders").isEmpty();
+        });
+        send("POST", "/vms/gone/actions/stop", "{'force': true}");
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> manager.send("DELETE", "/vms/gone", null).status() == 204);
+
+        JsonNode report = send("GET", "/report", null);
+        List<String> wrong = new ArrayList<>();
+        new ApiDocument().check("Report", report, wrong);
+        assertThat(wrong).isEmpty();
+        assertThat(report.path("orphans"))
+                .map(orphan -> orphan.path("name").asText())
+                .containsExactly("gone-disk0");
+        assertThat(report.at("/datastores/0/days")).isNotEmpty();
+        assertThat(report.at("/clusters/0/moreVms").asInt())
+                .as("one host bears no failure")
+                .isZero();
+        assertThat(report.at("/clusters/0/moreVmsWithoutReserve").asInt()).isPositive();
+        assertThat(send("GET", "/report?until=2001-01-01T00:00:00Z", null).path("folders"))
+                .isEmpty();
+
+        String token = send("POST", "/tokens", "{'name': 'team', 'roles': ['viewer@default:/Shop']}")
+                .path("token")
+                .asText();
+        try (RestClient team = new RestClient(manager.manager.restPort(), token)) {
+            JsonNode seen = team.get("/report").body();
+            assertThat(seen.toString()).doesNotContain("mould", "gone", "capacityBytes", "moreVms");
+            assertThat(seen.path("folders")).hasSize(1);
+            assertThat(seen.at("/folders/0/vmHours").asDouble())
+                    .as("two VMs for five minutes")
+                    .isEqualTo(0.17);
+            assertThat(seen.at("/folders/0/vcpuHours").asDouble()).isEqualTo(0.25);
+            assertThat(seen.at("/vms/0/findings")).map(JsonNode::asText).containsExactly("no-agent");
         }
     }
 

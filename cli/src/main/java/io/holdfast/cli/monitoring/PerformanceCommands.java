@@ -36,7 +36,7 @@ public final class PerformanceCommands {
             @Parameters(paramLabel = "NAME", description = "Name of the host") String name,
             @Option(names = "--period", paramLabel = "PERIOD", defaultValue = "hour", description = PERIODS)
                     String period) {
-        return show(ApiClient.path("hosts", name, "performance"), period);
+        return show(ApiClient.path("hosts", name, "performance"), period, false);
     }
 
     @Command(name = "vm", description = "Shows what a virtual machine has used")
@@ -44,17 +44,17 @@ public final class PerformanceCommands {
             @Parameters(paramLabel = "NAME", description = "Name of the virtual machine") String name,
             @Option(names = "--period", paramLabel = "PERIOD", defaultValue = "hour", description = PERIODS)
                     String period) {
-        return show(ApiClient.path("vms", name, "performance"), period);
+        return show(ApiClient.path("vms", name, "performance"), period, true);
     }
 
-    private int show(String path, String period) {
+    private int show(String path, String period, boolean ofVm) {
         Session session = root.session();
         String answer = session.api().get(ApiClient.query(path, Map.of("period", period)));
-        return session.show(answer, Api.Performance::new, history -> print(session, history));
+        return session.show(answer, Api.Performance::new, history -> print(session, history, ofVm));
     }
 
-    private static void print(Session session, Api.Performance history) {
-        Table table = session.table(
+    private static void print(Session session, Api.Performance history, boolean ofVm) {
+        List<String> heads = new ArrayList<>(List.of(
                 "time",
                 ">busyCores",
                 ">memory",
@@ -63,19 +63,24 @@ public final class PerformanceCommands {
                 ">iops",
                 ">ioLatency",
                 ">receiveRate",
-                ">sendRate");
+                ">sendRate"));
+        if (ofVm) {
+            heads.add(">memoryOnHost");
+        }
+        Table table = session.table(heads.toArray(String[]::new));
         Instant from = Instant.parse(history.from());
         List<List<OptionalDouble>> series = List.of(
                 history.cpuCores(),
-                history.memoryBytes(),
+                ofVm ? history.guestMemoryBytes() : history.memoryBytes(),
                 history.readBytesPerSecond(),
                 history.writtenBytesPerSecond(),
                 history.iops(),
                 history.latencyMillis(),
                 history.receivedBytesPerSecond(),
-                history.sentBytesPerSecond());
+                history.sentBytesPerSecond(),
+                history.memoryBytes());
         List<DoubleFunction<String>> forms =
-                List.of(number("%.2f"), BYTES, BYTES, BYTES, number("%.0f"), number("%.1f ms"), BYTES, BYTES);
+                List.of(number("%.2f"), BYTES, BYTES, BYTES, number("%.0f"), number("%.1f ms"), BYTES, BYTES, BYTES);
         for (int step = 0; step < series.getFirst().size(); step++) {
             if (series.getFirst().get(step).isPresent()) {
                 Instant at = from.plusMillis(step * history.stepMillis());
@@ -84,7 +89,7 @@ public final class PerformanceCommands {
                         Locale.ROOT,
                         history.stepMillis() < 60_000 ? "%1$tF %1$tT" : "%1$tF %1$tR",
                         at.atZone(ZoneId.systemDefault())));
-                for (int column = 0; column < series.size(); column++) {
+                for (int column = 0; column < heads.size() - 1; column++) {
                     row.add(cell(series.get(column), step, forms.get(column)));
                 }
                 table.row(row.toArray(String[]::new));

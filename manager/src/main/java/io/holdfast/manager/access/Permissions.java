@@ -270,6 +270,7 @@ public final class Permissions {
             viewer            GET    /operating-systems                              group
             viewer            GET    /vms                                            group
             viewer            GET    /start-order                                    group
+            viewer            GET    /report                                         group
             operator          POST   /vms                                            folder   one
             operator          POST   /vms/preview                                    folder   one
             viewer            GET    /vms/{vm}                                       group

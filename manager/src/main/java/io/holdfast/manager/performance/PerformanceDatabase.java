@@ -25,8 +25,8 @@ import org.sqlite.SQLiteConfig;
  * <p>The file is opened for each use, so a damaged one can be deleted while the manager runs.
  */
 final class PerformanceDatabase {
-    /** Release 0.1.0 has left 0 in its place, and the same tables. */
-    private static final int FORMAT = 1;
+    /** Release 0.1.0 has left 0 in its place, and the tables of format 1. */
+    private static final int FORMAT = 2;
 
     /** The slot comes first in the key: the rows that one minute changes then lie on a few pages. */
     private static final String TABLES = """
@@ -37,13 +37,28 @@ final class PerformanceDatabase {
               read INT, written INT, millioperations INT, wait_micros INT,
               PRIMARY KEY (step_minutes, slot, subject)) WITHOUT ROWID""";
 
+    /** Leads from format 1 to 2. A peak of 0 beside a sum above 0 is unknown. */
+    private static final String UPGRADE = """
+            ALTER TABLE usage ADD peak_millicores INT NOT NULL DEFAULT 0;
+            ALTER TABLE usage ADD guest_samples INT NOT NULL DEFAULT 0;
+            ALTER TABLE usage ADD guest_kib INT NOT NULL DEFAULT 0;
+            ALTER TABLE usage ADD peak_guest_kib INT NOT NULL DEFAULT 0;
+            CREATE TABLE folder_day (
+              slot INT, cluster TEXT, folder TEXT, day INT, path TEXT,
+              vm_hours REAL, vcpu_hours REAL, busy_core_hours REAL, memory_gib_hours REAL, disk_gib_hours REAL,
+              PRIMARY KEY (slot, cluster, folder)) WITHOUT ROWID;
+            CREATE TABLE datastore_day (
+              slot INT, datastore TEXT, day INT, at_millis INT, used INT, capacity INT,
+              PRIMARY KEY (slot, datastore)) WITHOUT ROWID""";
+
     private static final String ADD = """
             INSERT INTO usage
-            VALUES (?2, ?3, (SELECT number FROM subject WHERE id = ?1), ?4, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+            VALUES (?2, ?3, (SELECT number FROM subject WHERE id = ?1), ?4, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?6, ?14, ?15, ?15)
             ON CONFLICT DO UPDATE SET samples = samples + 1, disk_samples = disk_samples + ?5,
               millicores = millicores + ?6, memory_kib = memory_kib + ?7, received = received + ?8, sent = sent + ?9,
               read = read + ?10, written = written + ?11, millioperations = millioperations + ?12,
-              wait_micros = wait_micros + ?13""";
+              wait_micros = wait_micros + ?13, peak_millicores = max(peak_millicores, ?6),
+              guest_samples = guest_samples + ?14, guest_kib = guest_kib + ?15, peak_guest_kib = max(peak_guest_kib, ?15)""";
 
     private static final String EMPTY = "DELETE FROM usage WHERE step_minutes = ?2 AND slot = ?3 AND lap <> ?4";
 
@@ -60,7 +75,8 @@ final class PerformanceDatabase {
         this.file = file;
     }
 
-    private Connection open() throws SQLException {
+    /** The caller holds this object's lock, and commits what it writes. */
+    Connection open() throws SQLException {
         SQLiteConfig config = new SQLiteConfig();
         config.setGetGeneratedKeys(false); // It costs a query for each row.
         Connection connection = config.createConnection("jdbc:sqlite:" + file);
@@ -76,7 +92,9 @@ final class PerformanceDatabase {
             }
             statement.executeUpdate(TABLES);
             if (found < FORMAT) {
+                statement.executeUpdate(UPGRADE);
                 statement.executeUpdate("PRAGMA user_version = " + FORMAT);
+                connection.commit();
             }
             return connection;
         } catch (SQLException failure) {
@@ -132,7 +150,9 @@ final class PerformanceDatabase {
             disk.getReadBytesPerSecond(),
             disk.getWrittenBytesPerSecond(),
             disk.getOperationsPerSecond() * 1000,
-            disk.getWaitMillisPerSecond() * 1000
+            disk.getWaitMillisPerSecond() * 1000,
+            usage.getGuestMemory().getTotalBytes() > 0 ? 1 : 0,
+            (double) usage.getGuestMemory().getUsedBytes() / 1024
         };
         for (int i = 0; i < figures.length; i++) {
             add.setLong(5 + i, Math.round(Math.clamp(figures[i], 0, LARGEST)));
@@ -168,6 +188,11 @@ final class PerformanceDatabase {
                     .setWrittenBytesPerSecond(row.getDouble("written") / diskSamples)
                     .setOperationsPerSecond(row.getDouble("millioperations") / 1000 / diskSamples)
                     .setWaitMillisPerSecond(row.getDouble("wait_micros") / 1000 / diskSamples);
+        }
+        long guestSamples = row.getLong("guest_samples");
+        if (guestSamples > 0) {
+            usage.getGuestMemoryBuilder()
+                    .setUsedBytes((long) (row.getDouble("guest_kib") * 1024 / (double) guestSamples));
         }
         return usage.build();
     }

@@ -112,12 +112,29 @@ public final class PerformanceHistory {
     void write(long reservedBytes) {
         List<PerformanceDatabase.Entry> batch = List.copyOf(waiting.values());
         batch.forEach(entry -> waiting.remove(entry.subject(), entry));
+        store(reservedBytes, () -> database.add(batch));
+    }
+
+    public DailyHistory days() {
+        return new DailyHistory(database);
+    }
+
+    /** Adds to today's use of folders and datastores. A failure is an alarm, as for samples. */
+    public void addToToday(List<DailyHistory.FolderUse> folders, List<DailyHistory.Fill> fills) {
+        store(RESERVED_BYTES, () -> days().add(clock.get().wallMillis(), folders, fills));
+    }
+
+    private interface Write {
+        void run() throws SQLException;
+    }
+
+    private void store(long reservedBytes, Write write) {
         try {
             long free = Files.getFileStore(directory).getUsableSpace();
             if (free < reservedBytes) {
                 throw new IOException("only " + (free >> 20) + " MiB are free");
             }
-            database.add(batch);
+            write.run();
             alarms = List.of();
         } catch (IOException | SQLException | RuntimeException failure) {
             if (alarms.isEmpty()) {

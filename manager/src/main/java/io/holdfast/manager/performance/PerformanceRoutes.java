@@ -104,6 +104,11 @@ public final class PerformanceRoutes {
                         .stepMillis(stepMillis)
                         .cpuCores(series(points, Usage::getCpuCores))
                         .memoryBytes(series(points, Usage::getMemoryBytes))
+                        .guestMemoryBytes(series(
+                                points,
+                                usage -> usage.getGuestMemory().getUsedBytes() > 0
+                                        ? (double) usage.getGuestMemory().getUsedBytes()
+                                        : Double.NaN))
                         .receivedBytesPerSecond(series(points, Usage::getReceivedBytesPerSecond))
                         .sentBytesPerSecond(series(points, Usage::getSentBytesPerSecond))
                         .readBytesPerSecond(series(points, ofDisk(DiskUsage::getReadBytesPerSecond)))

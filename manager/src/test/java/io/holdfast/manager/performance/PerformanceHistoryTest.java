@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.Now;
 import io.holdfast.manager.view.LastSamples;
 import io.holdfast.protocol.agent.DiskUsage;
+import io.holdfast.protocol.agent.GuestMemory;
 import io.holdfast.protocol.agent.Usage;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +72,7 @@ class PerformanceHistoryTest {
         for (Period period : Period.values()) {
             assertThat(known(period, NOW)).hasSize(period.steps).containsOnly(BUSY);
         }
-        assertThat(Files.size(file())).isLessThan(120_000);
+        assertThat(Files.size(file())).isLessThan(140_000);
     }
 
     @Test
@@ -87,6 +91,60 @@ class PerformanceHistoryTest {
         assertThat(known(Period.HOUR, NOW + MINUTE)).extracting(Usage::hasDisk).containsExactly(true, false);
         assertThat(known(Period.DAY, NOW + MINUTE))
                 .containsExactly(BUSY.toBuilder().setCpuCores(3).build());
+    }
+
+    @Test
+    void aFileOfFormatOneKeepsItsPointsAndGainsTheGuestsMemoryAndPeaks() throws Exception {
+        long day = NOW / DailyHistory.DAY_MILLIS;
+        try (Connection old = DriverManager.getConnection("jdbc:sqlite:" + file());
+                Statement statement = old.createStatement()) {
+            statement.executeUpdate("""
+                    CREATE TABLE subject (number INTEGER PRIMARY KEY, id TEXT NOT NULL UNIQUE);
+                    CREATE TABLE usage (step_minutes INT, slot INT, subject INT, lap INT, samples INT, disk_samples INT,
+                      millicores INT, memory_kib INT, received INT, sent INT, read INT, written INT, millioperations INT,
+                      wait_micros INT, PRIMARY KEY (step_minutes, slot, subject)) WITHOUT ROWID;
+                    INSERT INTO subject VALUES (1, 'a');
+                    INSERT INTO usage VALUES (1440, %d, 1, %d, 10, 0, 5000, 0, 0, 0, 0, 0, 0, 0);
+                    PRAGMA user_version = 1""".formatted((day - 1) % 366, (day - 1) / 366));
+        }
+        assertThat(known(Period.YEAR, NOW)).extracting(Usage::getCpuCores).containsExactly(0.5);
+        for (int used : new int[] {1024, 3072}) {
+            add(
+                    NOW,
+                    BUSY.toBuilder()
+                            .setGuestMemory(
+                                    GuestMemory.newBuilder().setTotalBytes(9000).setUsedBytes(used))
+                            .build());
+        }
+        add(NOW, BUSY.toBuilder().setCpuCores(3).build());
+
+        assertThat(known(Period.HOUR, NOW))
+                .extracting(usage -> usage.getGuestMemory().getUsedBytes())
+                .containsExactly(2048L);
+        assertThat(new DailyHistory(new PerformanceDatabase(file())).sumVms(day - 1, day + 1))
+                .containsEntry("a", new DailyHistory.VmUse(13, 12, 3, 3, 2, 4096, 3072, 3 * 2e6 * 60));
+    }
+
+    @Test
+    void aFolderIsSummedByDayAndForgottenAfterAYear() throws Exception {
+        DailyHistory days = new DailyHistory(new PerformanceDatabase(file()));
+        long day = NOW / DailyHistory.DAY_MILLIS;
+        for (long at : new long[] {NOW - YEAR, NOW - DailyHistory.DAY_MILLIS, NOW, NOW + MINUTE}) {
+            days.add(
+                    at,
+                    List.of(new DailyHistory.FolderUse(
+                            "c", "f", at == NOW ? "/New" : at < NOW ? "/Old" : "", 1, 2, 3, 4, 5)),
+                    List.of(new DailyHistory.Fill("d", at, 7, 9)));
+        }
+
+        assertThat(days.sumFolders(0, day + 1))
+                .containsExactly(new DailyHistory.FolderUse("c", "f", "/New", 3, 6, 9, 12, 15));
+        assertThat(days.sumFolders(day - 1, day))
+                .extracting(DailyHistory.FolderUse::vmHours)
+                .containsExactly(1.0);
+        assertThat(days.readFills(0, day + 1).get("d"))
+                .extracting(DailyHistory.Fill::wallMillis)
+                .containsExactly(NOW - DailyHistory.DAY_MILLIS, NOW + MINUTE);
     }
 
     @Test
