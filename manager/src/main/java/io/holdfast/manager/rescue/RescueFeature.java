@@ -39,7 +39,10 @@ public final class RescueFeature {
     /** A file is held whole, so that an upload that breaks off never touches the guest's own. */
     private static final int MAX_FILE_BYTES = 16 << 20;
 
-    private static final int PART_BYTES = 512 << 10;
+    private static final int READ_BYTES = 512 << 10;
+    /** A guest takes data much more slowly than it sends them, and each part must arrive within seconds. */
+    private static final int WRITE_BYTES = 32 << 10;
+
     private static final Duration STEP_LIMIT = Duration.ofSeconds(60);
     private static final String LINE = "\\P{Cc}{1,256}";
     private static final int BAD_VALUE = 422;
@@ -111,7 +114,7 @@ public final class RescueFeature {
                     .getData();
             content = content.concat(more);
             requireSmall(content.size());
-        } while (more.size() >= PART_BYTES);
+        } while (more.size() >= READ_BYTES);
         context.header("Content-Disposition", "attachment")
                 .header("X-Content-Type-Options", "nosniff")
                 .contentType("application/octet-stream")
@@ -134,9 +137,10 @@ public final class RescueFeature {
         requireSmall(content.size());
         int offset = 0;
         do {
-            part.setOffset(offset).setData(content.substring(offset, Math.min(content.size(), offset + PART_BYTES)));
+            part.setOffset(offset).setData(content.substring(offset, Math.min(content.size(), offset + WRITE_BYTES)));
+            part.setMore(offset + WRITE_BYTES < content.size());
             ask(guest, RescueGuest.newBuilder().setWrite(part), RescueText.RESCUE_FILE_PARTLY);
-            offset += PART_BYTES;
+            offset += WRITE_BYTES;
         } while (offset < content.size());
         context.status(204);
     }

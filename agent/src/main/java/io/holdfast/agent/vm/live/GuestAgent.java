@@ -88,15 +88,31 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
         }
     }
 
+    /** On Linux, several parts are collected beside the file, so that a copy that breaks off leaves it as it was. */
     void write(GuestFilePart part) throws Hypervisor.Failure, InterruptedException {
-        if (part.getOffset() == 0 && part.getPath().startsWith("/")) {
+        boolean linux = part.getPath().startsWith("/");
+        boolean collected = linux && (part.getMore() || part.getOffset() > 0);
+        String path = collected ? part.getPath() + ".holdfast-part" : part.getPath();
+        if (linux && part.getOffset() == 0) {
             // The guest agent would make a new file writable for everybody, whatever its umask is.
-            RescueAnswer made = run("/bin/sh", "-c", "umask 077 && : >>\"$0\"", part.getPath());
-            if (made.getExitCode() != 0) {
-                throw new Hypervisor.Failure(made.getErrors().toStringUtf8(), false, false);
-            }
+            runPrivately(": >>\"$0\"", path, "");
         }
-        long handle = open(part.getPath(), part.getOffset() == 0 ? "wb" : "ab");
+        append(path, part);
+        if (collected && !part.getMore()) {
+            runPrivately("cat \"$0\" >\"$1\" && rm \"$0\"", path, part.getPath());
+        }
+    }
+
+    private void runPrivately(String script, String first, String second)
+            throws Hypervisor.Failure, InterruptedException {
+        RescueAnswer ended = run("/bin/sh", "-c", "umask 077 && " + script, first, second);
+        if (ended.getExitCode() != 0) {
+            throw new Hypervisor.Failure(ended.getErrors().toStringUtf8(), false, false);
+        }
+    }
+
+    private void append(String path, GuestFilePart part) throws Hypervisor.Failure {
+        long handle = open(path, part.getOffset() == 0 ? "wb" : "ab");
         try {
             if (!part.getData().isEmpty()) {
                 long written = call(

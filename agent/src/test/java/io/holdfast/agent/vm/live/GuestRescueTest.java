@@ -119,9 +119,11 @@ class GuestRescueTest {
         ByteString content = ByteString.copyFrom(bytes);
         Path file = folder.resolve("a $b");
         GuestFilePart.Builder part = GuestFilePart.newBuilder().setPath(file.toString());
-        done(RescueGuest.newBuilder().setWrite(part.clone().setData(content.substring(0, 100))));
+        done(RescueGuest.newBuilder().setWrite(part.clone().setMore(true).setData(content.substring(0, 100))));
+        assertThat(file).as("before the last part").doesNotExist();
         done(RescueGuest.newBuilder().setWrite(part.clone().setOffset(100).setData(content.substring(100))));
         assertThat(file).hasBinaryContent(bytes);
+        assertThat(folder).isDirectoryNotContaining("glob:**.holdfast-part");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
 
