@@ -36,13 +36,17 @@ class OpenTofuTest {
     void aTemplateIsDeployedWithAllItsDisksWhichGoWithTheVm(@TempDir Path folder) throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.HTTPS)) {
             rig.addTemplate();
-            Tofu tofu = new Tofu(rig).write(AutomationRig.example("templates", "hcl", 0));
+            String example = AutomationRig.example("templates", "hcl", 0);
+            Tofu tofu = new Tofu(rig)
+                    .write(example.replace(
+                            "nic { network = \"business\" }", "nic {\nnetwork = \"business\"\nconnected = true\n}"));
             assertThat(tofu.apply().succeeds()).doesNotContain("Warning");
             assertThat(rig.get("/vms/web7").path("disks").findValuesAsText("sizeBytes"))
                     .containsExactly("1048576", "2097152", String.valueOf(10 * AutomationRig.GIB));
             assertThat(rig.vm("web7", "/priority")).isEqualTo("high");
             assertThat(rig.get("/vms/web7/customization").path("state").asText())
                     .isNotEqualTo("none");
+            assertThat(rig.vm("web7", "/nics/0/connected")).isEqualTo("false");
             tofu.plansNothing();
 
             tofu.destroy().succeeds();

@@ -58,18 +58,25 @@ final class VmNics {
     }
 
     /** In the order that is known, and others after them. */
-    static ArrayNode state(Api.Vm vm, JsonNode known) {
+    static ArrayNode state(Connection manager, Api.Vm vm, JsonNode known) {
         List<Api.Nic> left = new ArrayList<>(vm.nics());
         ArrayNode cards = JsonNodeFactory.instance.arrayNode();
         for (ObjectNode card : Values.blocks(known, "nic")) {
             left.stream().filter(nic -> nic.mac().equals(mac(card))).findFirst().ifPresent(nic -> {
                 ObjectNode now = card.deepCopy().put("network", nic.network());
-                cards.add(card.path(CONNECTED).isBoolean() ? now.put(CONNECTED, nic.connected()) : now);
+                boolean held = card.path(CONNECTED).asBoolean() && !nic.connected() && awaitsCustomization(manager, vm);
+                cards.add(card.path(CONNECTED).isBoolean() && !held ? now.put(CONNECTED, nic.connected()) : now);
                 left.remove(nic);
             });
         }
         left.forEach(nic -> cards.add(NIC.state(nic.json(), Values.object())));
         return cards;
+    }
+
+    /** The manager connects its cards afterwards. An apply must not do so before. */
+    private static boolean awaitsCustomization(Connection manager, Api.Vm vm) {
+        return manager.peek(ApiClient.path("vms", vm.id(), "customization")) instanceof JsonNode answer
+                && List.of("waiting", "late", "failed").contains(new Api.CustomizationState(answer).state());
     }
 
     /** A mistyped name must not leave a change half done. */

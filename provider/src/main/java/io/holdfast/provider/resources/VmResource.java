@@ -386,7 +386,7 @@ record VmResource(Connection manager) implements Resource {
         }
         Drift.note(known, state, "cluster", "tpm", "encrypted");
         new DiskStates(manager, vm, volumes).write(known, state);
-        state.set("nic", VmNics.state(vm, known));
+        state.set("nic", VmNics.state(manager, vm, known));
         return withEmptyDisplayName(VmDevices.orderedAs(known, state), known);
     }
 
