@@ -1,8 +1,10 @@
 import { fireEvent, screen } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
 import { client } from "../api/client";
+import { press } from "../testing/manager";
 import { show } from "../testing/render";
 import { reference } from "../testing/samples";
+import { AntiSpoofing } from "./AntiSpoofing";
 import { BridgeState } from "./BridgeState";
 import { HostNetworks } from "./HostNetworks";
 import { Switches } from "./NetworksPage";
@@ -56,6 +58,31 @@ it("the host networks show a failure, and an edit keeps the other networks and t
   await vi.waitFor(() => expect(put).toHaveBeenCalled(), patient);
   expect(put.mock.calls[0]?.[1]).toMatchObject({
     body: { revision: 3, bond: "lacp", networks: [management, { ...storage, vlan: 20 }] },
+  });
+});
+
+it("a new port group has anti-spoofing, unless it is a trunk", patient, async () => {
+  answer("GET", { items: [{ name: "vms", hosts: [], vms: {}, definition: { revision: 7, uplinks: ["eno3"] } }] });
+  await show(<Switches cluster="c1" />);
+  fireEvent.click(await find("Edit"));
+  fireEvent.click(await screen.findByText(/^Add.* port group/, {}, patient));
+  const box = await screen.findByLabelText<HTMLInputElement>("Anti-spoofing", {}, patient);
+  expect(box.checked).toBe(true);
+  fireEvent.change(screen.getByPlaceholderText("10,20-29"), { target: { value: "5" } });
+  await vi.waitFor(() => expect([box.checked, box.disabled]).toEqual([false, true]), patient);
+});
+
+it("the anti-spoofing of one bridge network is switched after a warning", patient, async () => {
+  const patch = answer("PATCH", {});
+  const network = { id: "c1/dmz", name: "dmz", clusterId: "c1", clusterName: "east", antiSpoofing: true };
+  await show(<AntiSpoofing network={network} />);
+  fireEvent.click(await find("Switch anti-spoofing off"));
+  await screen.findByText(/Every guest of dmz/, {}, patient);
+  await press("Save");
+  await vi.waitFor(() => expect(patch).toHaveBeenCalled(), patient);
+  expect(patch.mock.calls[0]?.[1]).toEqual({
+    params: { path: { cluster: "c1" } },
+    body: { antiSpoofing: { dmz: false } },
   });
 });
 

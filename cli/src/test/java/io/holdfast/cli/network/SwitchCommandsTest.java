@@ -14,7 +14,7 @@ class SwitchCommandsTest {
     private static final String PATH = "/clusters/default/switches";
     private static final String SWITCH = """
             {"name": "vms", "vms": {"office": ["web"]}, "definition": {"revision": 7, "uplinks": ["eno3"],
-              "portGroups": [{"name": "office", "vlan": 20, "firewall": [{"action": "deny"}]}]},
+              "portGroups": [{"name": "office", "vlan": 20, "antiSpoofing": true, "firewall": [{"action": "deny"}]}]},
              "hosts": [{"name": "host1", "state": "applied",
               "uplinks": [{"name": "eno3", "verdict": "down", "speedMegabits": 0, "switchPort": "tor 7"}]}]}""";
 
@@ -24,7 +24,8 @@ class SwitchCommandsTest {
         server.text("GET " + PATH, 200, "{\"items\": [" + shown + "]}")
                 .text("GET " + PATH + "/vms", 200, shown)
                 .text("PUT " + PATH + "/vms", 202, shown)
-                .text("PUT " + PATH + "/new", 202, shown);
+                .text("PUT " + PATH + "/new", 202, shown)
+                .text("PATCH /clusters/default", 200, "{}");
     }
 
     @AfterEach
@@ -41,6 +42,8 @@ class SwitchCommandsTest {
                 "switch apply vms | revision:7,uplinks:[eno3]",
                 "port-group add vms shop --vlan 30 --anti-spoofing | {name:shop,vlan:30,trunk:,antiSpoofing:true}",
                 "port-group set vms office --no-anti-spoofing | antiSpoofing:false",
+                "port-group set vms office --trunk 5 | {name:office,vlan:0,firewall:[{action:deny}],trunk:5}",
+                "cluster set default --anti-spoofing routers=false | {antiSpoofing:{routers:false}}",
                 "port-group bind vms office web 10.0.0.1 | addresses:[{vm:web,address:10.0.0.1}]",
                 "port-group add-rule vms office allow in --position 1 | firewall:[{action:allow,direction:in,protocol:any",
                 "port-group remove-rule vms office 1 | firewall:[]",
