@@ -36,7 +36,8 @@ public final class Arm64Story {
     private static final Pattern RECORD = Pattern.compile("aarch64 uefi (\\d+)\n");
 
     /** Words of the refusals that a host causes by a late answer or report. */
-    private static final List<String> LATE = List.of("no answer within", "is connected", "no connected host");
+    private static final List<String> LATE =
+            List.of("no answer within", "is not connected", "is connected", "no connected host");
 
     /** On ARM64. The number of x86 means O_DIRECTORY there. */
     private static final int O_DIRECT = 0x10000;
