@@ -4,15 +4,14 @@ import io.holdfast.agent.result.Results;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ManagerBackupPiece;
+import io.holdfast.protocol.disk.Sha256;
 import io.holdfast.protocol.file.DurableFile;
-import io.holdfast.protocol.file.FileDigest;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,7 +59,7 @@ public final class ManagerBackups {
         }
         Files.write(unfinished, piece.getData().toByteArray(), StandardOpenOption.APPEND);
         if (Files.size(unfinished) >= piece.getSizeBytes()) {
-            if (!Arrays.equals(FileDigest.sha256(unfinished), piece.getSha256().toByteArray())) {
+            if (!Sha256.of(unfinished).equals(piece.getSha256())) {
                 throw new IOException("the backup has arrived damaged");
             }
             DurableFile.publish(unfinished, folder.resolve(piece.getName()));

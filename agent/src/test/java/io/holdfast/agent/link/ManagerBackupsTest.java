@@ -6,9 +6,8 @@ import com.google.protobuf.ByteString;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.ManagerBackupPiece;
 import io.holdfast.protocol.agent.Outcome;
-import java.nio.charset.StandardCharsets;
+import io.holdfast.protocol.disk.Sha256;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +20,7 @@ class ManagerBackupsTest {
     }
 
     private Outcome send(String name, int offset, String data, long sizeBytes) throws Exception {
-        byte[] sum = MessageDigest.getInstance("SHA-256").digest("abcd".getBytes(StandardCharsets.UTF_8));
+        String sum = Sha256.of("abcd");
         return new ManagerBackups(state)
                 .keep(Command.newBuilder()
                         .setKeepManagerBackup(ManagerBackupPiece.newBuilder()
@@ -29,7 +28,7 @@ class ManagerBackupsTest {
                                 .setOffset(offset)
                                 .setData(ByteString.copyFromUtf8(data))
                                 .setSizeBytes(sizeBytes)
-                                .setSha256(ByteString.copyFrom(sum)))
+                                .setSha256(sum))
                         .build())
                 .getOutcome();
     }

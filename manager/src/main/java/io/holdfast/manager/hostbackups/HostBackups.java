@@ -19,8 +19,8 @@ import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ManagerBackupPiece;
 import io.holdfast.protocol.agent.Outcome;
+import io.holdfast.protocol.disk.Sha256;
 import io.holdfast.protocol.file.DurableFile;
-import io.holdfast.protocol.file.FileDigest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -155,7 +155,7 @@ public final class HostBackups {
         ManagerBackupPiece whole = ManagerBackupPiece.newBuilder()
                 .setName(name)
                 .setSizeBytes(Files.size(file))
-                .setSha256(ByteString.copyFrom(FileDigest.sha256(file)))
+                .setSha256(Sha256.of(file))
                 .build();
         int copies = 0;
         IOException failure = null;
