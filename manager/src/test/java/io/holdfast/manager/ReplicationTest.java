@@ -210,6 +210,22 @@ class ReplicationTest {
         assertThat(b.get("/vms/" + vm).path("disks")).hasSize(1);
     }
 
+    @Test
+    void aFailoverWaitsAsLongAsAHostCopiesBack() {
+        String vm = sites.replicated(a);
+        a.finish("POST", "/vms/" + vm + "/actions/stop", "{}");
+        hosts.copiesSlowly = true;
+
+        String task = order(b, vm, "failover", ", 'withoutProof': true")
+                .body()
+                .path("id")
+                .asText();
+        a.agents.advance(Duration.ofMinutes(6));
+        hosts.finishCopies();
+
+        assertThat(b.ended(task).path("state").asText()).isEqualTo("done");
+    }
+
     /** Lets each replica keep its point, and get a newer one. Gives the instant of that VM's kept point. */
     private String keepPoint(String plan, int vm) {
         String path = "/vms/" + vm;

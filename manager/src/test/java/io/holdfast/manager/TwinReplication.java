@@ -31,6 +31,8 @@ final class TwinReplication {
     volatile boolean cut;
     /** Why no replica can be settled; empty: all can. */
     volatile String settleFailure = "";
+    /** No replica is settled before {@link #finishCopies}. */
+    volatile boolean copiesSlowly;
     /** What each history takes; 0: points are kept as snapshots. */
     volatile long historyBytes;
     /** A VM that is off is compared for ever. */
@@ -57,6 +59,8 @@ final class TwinReplication {
 
     /** By the replica's id. */
     private final Map<String, Journal> journals = new HashMap<>();
+
+    private final List<Runnable> slowCopies = new ArrayList<>();
 
     private static final class Journal {
         String volume = "";
@@ -133,7 +137,17 @@ final class TwinReplication {
                 .toList();
     }
 
+    synchronized void finishCopies() {
+        copiesSlowly = false;
+        slowCopies.forEach(Runnable::run);
+        slowCopies.clear();
+    }
+
     synchronized void begin(ReceiveReplica run, TwinRuns host) {
+        if (copiesSlowly && run.getWork().getSettle()) {
+            slowCopies.add(() -> begin(run, host));
+            return;
+        }
         works.add(run);
         String volume = run.getVm().getDisksList().stream()
                 .filter(disk -> disk.getDiskId().equals("journal"))

@@ -39,7 +39,8 @@ final class Arrival implements PlanRuns.Course {
     /** By lineage. */
     private final Map<String, Readdressing.Result> addresses = new HashMap<>();
 
-    private long sinceMillis;
+    /** When a host last worked on each replica, or else when this process began to wait for it. */
+    private final Map<VmId, Long> workedMillis = new HashMap<>();
 
     Arrival(Sites sites) {
         this.sites = sites;
@@ -72,7 +73,6 @@ final class Arrival implements PlanRuns.Course {
     @Override
     public PlanRun step(Plan plan, PlanRun run, Consumer<Progress> show) {
         show.accept(Progress.running(SiteText.SETTLING.of()));
-        sinceMillis = sinceMillis == 0 || !plan.home().here() ? sites.frame().wallMillis() : sinceMillis;
         if (!plan.home().here() && plan.home().number() == run.home()) {
             plan.store(new SiteRequest.TakeHome(plan.id(), run.home() + 1, run.proof(), run.actor(), points(run)));
             return run;
@@ -143,10 +143,7 @@ final class Arrival implements PlanRuns.Course {
             return line.givenUp(Words.ofArgument(vm.part().problem()));
         }
         if (!(vm.part().settled() instanceof Replica.Point point)) {
-            long limitMillis = RecoveryRules.groups(plan.settings()).startMillis();
-            return sites.frame().wallMillis() - sinceMillis > limitMillis
-                    ? line.givenUp(SiteText.NOT_STARTED.of(limitMillis / 1000))
-                    : line;
+            return awaited(plan, line, vm);
         }
         if (equipped.contains(vm.id()) || plan.live(vm.id())) {
             return line;
@@ -154,6 +151,15 @@ final class Arrival implements PlanRuns.Course {
         Words warning = SiteText.some(equip(plan, vm, point));
         equipped.add(vm.id());
         return line.warned(warning).from(chosen.found(point.id(), point.cutWallMillis()));
+    }
+
+    /** Copying an earlier point back takes as long as the disks are large, so only the time without work counts. */
+    private PlanRun.Line awaited(Plan plan, PlanRun.Line line, Vm vm) {
+        long nowMillis = sites.frame().wallMillis();
+        boolean works = plan.live(vm.id()) && vm.part().problem().isEmpty();
+        long sinceMillis = workedMillis.merge(vm.id(), nowMillis, (former, now) -> works ? now : former);
+        long limitMillis = RecoveryRules.groups(plan.settings()).startMillis();
+        return nowMillis - sinceMillis > limitMillis ? line.givenUp(SiteText.NOT_STARTED.of(limitMillis / 1000)) : line;
     }
 
     /** Gives a VM the settings of its point, its firewall rules and its services. What fails is only a warning. */
