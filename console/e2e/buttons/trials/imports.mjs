@@ -50,6 +50,18 @@ function cutOffDisk(folder) {
   return half;
 }
 
+/** A linked clone, in the folder that somebody has copied from a Proxmox node. */
+function proxmoxFolder(folder) {
+  writeFileSync(join(folder, "base.raw"), disk);
+  const overlay = ["create", "-f", "qcow2", "-F", "raw", "-b", "base.raw", "vm-7-disk-0.qcow2"];
+  execFileSync("qemu-img", overlay, { cwd: folder });
+  writeFileSync(
+    join(folder, "7.conf"),
+    "name: linked\nmemory: 64\nvirtio0: local:7/vm-7-disk-0.qcow2\nnet0: virtio=BC:24:11:00:00:07,bridge=business\n",
+  );
+  return folder;
+}
+
 export async function importFiles({ person, manager }) {
   await person.open("/vms/import");
   const take = (file) => person.page.setInputFiles('input[type="file"]', file);
@@ -81,6 +93,15 @@ export async function importFiles({ person, manager }) {
     [2, [1 << 20, 4 << 20], "00:50:56:01:02:03"],
   );
   await shows("table.name", "back");
+
+  await person.page.setInputFiles("input[webkitdirectory]", proxmoxFolder(manager.directory("pve")));
+  await shows("table.name", "linked");
+  await person.press("takeVm POST /vms", begin);
+  const linked = await manager.get("/vms/linked");
+  assert.deepEqual(
+    [linked.hardware.machine, linked.disks[0].sizeBytes, linked.nics[0].address],
+    ["pc", 1 << 20, "pci-0000:00:12.0"],
+  );
 
   // The hosts' virt-v2v is a stand-in that never ends.
   await offer({ name: "slow.raw", mimeType: "", buffer: disk }, "slow");
