@@ -250,14 +250,14 @@ Holdfast: virtual machines that survive any single failure and never have two wr
   ./holdfast status            the cluster in a few lines          (over REST: --server URL, or HOLDFAST_SERVER)
   ./holdfast COMMAND …         each with --help; --json for programs:
       health       check, alarm, threshold, task, event, failover, performance, availability, forecast, what-if,
-                   drill, balance
+                   drill, balance, report
       services     service, verify
       machines     vm, template, folder, snapshot, volume, image, import, wave, rule, policy, search
       cluster      cluster, host, qualify, selftest, datastore, switch, port-group, host-network, device
       backups      repository, vm-backup, vm-backup-policy, site-backup
       second site  peer-site, replica, recovery-plan
       management   setup, join, upgrade, ha, arbiter, spare, backup, certificate, encryption, notify, support
-      people       login, logout, account, token, directory, openid, audit
+      people       login, logout, account, token, approval, directory, openid, audit
       the manual   help TOPIC
 
   ./holdfast manager …         starts a manager                    ./holdfast agent …   starts a host's agent
