@@ -149,6 +149,14 @@ class RunningVmTest {
                     .isEqualTo("df -h");
             assertThat(rescuer.get("/vms/web/guest/content?path=/etc/absent").code())
                     .isEqualTo("rescue-failed");
+            String[] sparse = {
+                "Content-Type", "application/octet-stream",
+                "Content-Encoding", "holdfast-sparse",
+                "Decoded-Length", "268435456"
+            };
+            assertThat(rescuer.send("PUT", "/vms/web/guest/content?path=/tmp/x", "few bytes", sparse)
+                            .code())
+                    .isEqualTo("rescue-file-large");
         }
         assertThat(manager.get("/audit").body().toString())
                 .contains("ran df, -h in web", "set the password of root in web", "path=/etc/absent")

@@ -9,6 +9,7 @@ import io.holdfast.manager.engine.Answer;
 import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.http.Answers;
+import io.holdfast.manager.http.CodedContent;
 import io.holdfast.manager.http.FrontDoor;
 import io.holdfast.manager.http.Route;
 import io.holdfast.manager.http.WriteRequest;
@@ -127,10 +128,10 @@ public final class RescueFeature {
         if (!FrontDoor.isContent(context)) {
             throw ProblemException.of(ProblemText.CONTENT_TYPE, String.valueOf(context.contentType()));
         }
-        requireSmall(context.req().getContentLengthLong());
+        requireSmall(CodedContent.length(context));
         ByteString content;
         try {
-            content = ByteString.copyFrom(context.req().getInputStream().readNBytes(MAX_FILE_BYTES + 1));
+            content = ByteString.copyFrom(CodedContent.read(context).readNBytes(MAX_FILE_BYTES + 1));
         } catch (IOException broken) {
             throw ProblemException.of(ProblemText.BODY_UNREADABLE);
         }

@@ -21,6 +21,7 @@ import io.holdfast.manager.engine.ClusterLoop;
 import io.holdfast.manager.engine.Clusters;
 import io.holdfast.manager.http.AnswerIsos;
 import io.holdfast.manager.http.Answers;
+import io.holdfast.manager.http.CodedContent;
 import io.holdfast.manager.http.Directory;
 import io.holdfast.manager.http.Doorkeeper;
 import io.holdfast.manager.http.Page;

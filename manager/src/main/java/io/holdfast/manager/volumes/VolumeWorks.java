@@ -14,6 +14,7 @@ import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.engine.ClusterLoop;
+import io.holdfast.manager.http.CodedContent;
 import io.holdfast.manager.http.FrontDoor;
 import io.holdfast.manager.http.Writes;
 import io.holdfast.manager.keys.DataKeys;

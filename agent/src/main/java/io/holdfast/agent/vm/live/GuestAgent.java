@@ -17,6 +17,7 @@ import java.util.function.Function;
 
 /** Programs, files and passwords in one guest, by the commands of QEMU's guest agent. A guest may answer anything. */
 record GuestAgent(Hypervisor hypervisor, String uuid) {
+    private static final String REFUSE_FOLDER = "if [ -d \"$1\" ]; then echo \"$1 is a folder\" >&2; exit 1; fi && ";
     private static final Gson JSON = new Gson();
     private static final int MAX_PART_BYTES = 512 << 10;
     private static final int SECONDS = 10;
@@ -95,7 +96,7 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
         String path = collected ? part.getPath() + ".holdfast-part" : part.getPath();
         if (linux && part.getOffset() == 0) {
             // The guest agent would make a new file writable for everybody, whatever its umask is.
-            runPrivately(": >>\"$0\"", path, "");
+            runPrivately(REFUSE_FOLDER + ": >>\"$0\"", path, part.getPath());
         }
         append(path, part);
         if (collected && !part.getMore()) {

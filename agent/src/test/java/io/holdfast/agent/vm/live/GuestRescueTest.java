@@ -134,6 +134,13 @@ class GuestRescueTest {
         done(RescueGuest.newBuilder().setWrite(part));
         assertThat(file).isEmptyFile();
 
+        Path directory = Files.createDirectory(folder.resolve("directory"));
+        part.setPath(directory.toString());
+        assertThat(ask(RescueGuest.newBuilder().setWrite(part.clone().setMore(true)))
+                        .getMessage())
+                .contains("is a folder");
+        assertThat(folder.resolve("directory.holdfast-part")).doesNotExist();
+
         part.setPath("/dev/full").setData(ByteString.copyFromUtf8("x"));
         assertThat(ask(RescueGuest.newBuilder().setWrite(part)).getOutcome()).isEqualTo(Outcome.FAILED);
     }

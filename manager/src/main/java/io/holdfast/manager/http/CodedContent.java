@@ -1,4 +1,4 @@
-package io.holdfast.manager.volumes;
+package io.holdfast.manager.http;
 
 import io.holdfast.protocol.disk.SparseCoding;
 import io.javalin.http.Context;
@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** A volume's content in a request or an answer: plain, or without its zeros if the client asks for that. */
-final class CodedContent {
+/** A file's content in a request or an answer: plain, or without its zeros if the client asks for that. */
+public final class CodedContent {
     private static final String ENCODING = "Content-Encoding";
 
     private CodedContent() {}
 
     /** The number of bytes that the request's body stands for; -1: it does not say. */
-    static long length(Context context) {
+    public static long length(Context context) {
         if (!isSparse(context)) {
             return context.req().getContentLengthLong();
         }
@@ -21,7 +21,7 @@ final class CodedContent {
         return length.matches("\\d{1,15}") ? Long.parseLong(length) : -1;
     }
 
-    static InputStream read(Context context) {
+    public static InputStream read(Context context) {
         return isSparse(context)
                 ? SparseCoding.decode(context.bodyInputStream(), length(context))
                 : context.bodyInputStream();
@@ -32,7 +32,7 @@ final class CodedContent {
     }
 
     /** Sends the headers of an answer with so many bytes, and returns the stream that takes those. */
-    static OutputStream write(Context context, long length) throws IOException {
+    public static OutputStream write(Context context, long length) throws IOException {
         boolean sparse = SparseCoding.NAME.equals(context.header("Accept-Encoding"));
         if (sparse) {
             context.header(ENCODING, SparseCoding.NAME).header(SparseCoding.LENGTH_HEADER, String.valueOf(length));
