@@ -14,8 +14,11 @@ public final class SavedFile {
 
     /** Before the long work begins. */
     public static void requireNew(Holdfast root, Path file) {
-        if (Files.exists(file) || !Files.isWritable(file.toAbsolutePath().resolveSibling("."))) {
-            throw root.wrong(file + " exists or can't be written; name a new file");
+        if (Files.exists(file)) {
+            throw root.wrong(file + " exists; name a new file");
+        }
+        if (!Files.isWritable(file.toAbsolutePath().resolveSibling("."))) {
+            throw root.wrong("the folder of " + file + " is missing or can't be written; name a file in another one");
         }
     }
 
