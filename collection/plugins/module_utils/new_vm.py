@@ -6,7 +6,7 @@ from . import vm_settings, volumes
 from .manager import Json, Manager, Refusal
 from .task import GIB, Task, given, times
 
-TEXT = {"type": "str"}
+TEXT: Json = {"type": "str"}
 TEXTS = {"type": "list", "elements": "str"}
 # The options of a customization besides its address, and their fields.
 CUSTOMIZATION = {

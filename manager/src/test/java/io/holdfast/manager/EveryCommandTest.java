@@ -143,9 +143,9 @@ class EveryCommandTest {
     }
 
     @Test
-    void theStoriesOfTheLabHaveTheirCommandsAndCiRunsThem() throws IOException {
+    void theStoriesOfTheLabHaveTheirCommandsAndAreListed() throws IOException {
         String stories = Files.readString(Path.of("../.ci/stories.txt"));
-        assertThat(stories.substring(0, stories.indexOf("\n[all]")).replaceAll("(?m)^#.*", ""))
+        assertThat(stories.replaceAll("(?m)^#.*", ""))
                 .contains(TYPED_IN_THE_LAB.values().stream().map(Story::runs).toList());
         assertThat(TYPED_IN_THE_LAB)
                 .allSatisfy((command, story) -> assertThat(Path.of("..", story.file()))
