@@ -10,7 +10,7 @@ packages=(
   # What tests run in a host.
   busybox-static tini procps socat ethtool iputils-ping e2fsprogs openssl libnbd-bin
   # What the agent's tests run beside it.
-  tgt ceph-mon ceph-osd gcc libc6-dev libc6-dev-arm64-cross
+  tgt ceph-mon ceph-osd gcc libc6-dev libc6-dev-arm64-cross qemu-guest-agent
 )
 release=${HOLDFAST_HOST_RELEASE:-trixie}
 case $release in
