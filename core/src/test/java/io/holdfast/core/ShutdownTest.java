@@ -150,6 +150,20 @@ class ShutdownTest {
     }
 
     @Test
+    void aGuestThatLeavesLiveIsNotShutDownForTheRebootOfItsFormerHost() {
+        ask(new Request.ChangeSettings(world.state.cluster().settings().withShutdownPolicy(ShutdownPolicy.FREEZE)));
+        world.copyMillis = 3000;
+        world.lost = command -> command instanceof Command.CancelMigration;
+        ask(new Request.MoveVm(VM, elsewhere(), true));
+        world.run(1000);
+        ask(new Request.ShutDownHost(home, true));
+        world.run(10_000);
+
+        assertThat(world.runningOn(VM)).isEqualTo(elsewhere());
+        assertThat(vm().shutdown()).isNull();
+    }
+
+    @Test
     void rebootOfItsHostWaitsForTheGuestAndStartsItAgain() {
         ask(new Request.ChangeSettings(world.state.cluster().settings().withShutdownPolicy(ShutdownPolicy.FREEZE)));
         ask(new Request.ShutDownHost(home, true));
