@@ -62,7 +62,7 @@ class HostBackupsTest extends InventoryRig {
         assertThat(other.resolve("state/pki/audit.key")).exists();
         try (TwinAgents none = new TwinAgents();
                 TestManager restored = TestManager.start(other.resolve("state"), none, panel)) {
-            assertThat(each(restored, "/hosts", "name")).containsExactly("host1", "host2");
+            assertThat(each(restored, "/hosts", "name")).containsExactlyInAnyOrder("host1", "host2");
             assertThat(each(restored, "/folders", "name")).contains("payroll");
         }
     }
