@@ -421,7 +421,7 @@ class VmBackupTest extends BackupRig {
         backUp("a");
         String reference = "a@" + list().getFirst().getDigest();
         String forge = "echo '{definition: 666}' | " + RESTIC
-                + "backup --stdin --stdin-filename vm.json --time '2020-01-01 00:00:00' $(grep -o -- '--tag=holdfast-vm.*format=.*' ../arguments | tail -1)";
+                + "backup --stdin --stdin-filename vm.json --time '2020-01-01 00:00:00' $(grep -o -- '--tag=holdfast-vm,format=[^ ]*' ../arguments | tail -1)";
         shell(forge + "; " + forge + ",content=");
         assertThat(list())
                 .extracting(backup -> "a@" + backup.getDigest())
