@@ -7,13 +7,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Spreads the reads of a backup while its guest writes. They then keep QEMU and the datastore busy for a fifth of the
- * time. The wait for a slow repository counts as rest.
+ * Spreads the reads of a backup while its guest writes. They then keep QEMU and the datastore busy for 5 % of the time.
+ * The wait for a slow repository counts as rest.
  */
 final class Pace {
-    private static final int TIME_PER_READ = 5;
+    private static final int TIME_PER_READ = 20;
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** A read that has hung must not stop the backup for five times as long. */
+    /** A read that has hung must not stop the backup for twenty times as long. */
     private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Scratch scratch;

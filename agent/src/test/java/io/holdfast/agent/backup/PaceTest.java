@@ -15,7 +15,7 @@ class PaceTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "the guest is idle,          0, 9999999,    1,  0,    1001",
-        "the guest writes,           1, 9999999,    1,  0,    5001",
+        "the guest writes,           1, 9999999,    1,  0,   20001",
         "the repository is slow,     1, 9999999,    1, 20,   21021",
         "scratch space is short,     1,       1,    1,  0,    1001",
         "the datastore hangs,        1, 9999999, 5000,  0, 6005000"
