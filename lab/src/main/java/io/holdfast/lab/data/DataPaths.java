@@ -1,5 +1,6 @@
 package io.holdfast.lab.data;
 
+import io.holdfast.lab.Cluster;
 import io.holdfast.lab.machines.LabHost;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.Seed;
@@ -264,6 +265,7 @@ final class DataPaths {
     }
 
     private Times deploy() {
+        lab.api().patch("/clusters/" + Cluster.CLUSTER, Map.of("cpuOvercommit", DEPLOYED));
         lab.run("holdfast template create " + VM + " model");
         List<String> names = IntStream.rangeClosed(1, DEPLOYED)
                 .mapToObj(number -> "deployed" + number)
