@@ -30,6 +30,15 @@ class NfsCancelTest {
         mount.nfs 127.0.0.1:/export /mnt -o vers=3,proto=tcp,nolock,hard,timeo=50,retrans=1,rsize=4096,wsize=4096
         """;
 
+    private static final String VERSION_4 = """
+        umount /mnt
+        modprobe nfsv4
+        rpc.nfsd 0
+        exportfs -i -o rw,sync,no_root_squash,no_subtree_check,fsid=0 127.0.0.1:/export
+        rpc.nfsd --nfs-version 4 --nfs-version 4.2 --grace-time 10 1
+        mount.nfs 127.0.0.1:/ /mnt -o vers=4.2,proto=tcp,hard,rsize=4096,wsize=4096
+        """;
+
     /** One request of QEMU becomes 512 of NFS, on a link that needs minutes for them. It goes on when some are done. */
     private static final String HALF_DONE = """
         done_of() { awk -v op=$1: '$1 == op { print $2 }' /proc/self/mountstats; }
@@ -52,9 +61,22 @@ class NfsCancelTest {
         cat /proc/$!/stack
         """;
 
+    /** With a write under way, and then with none and a server that is silent. */
+    private static final String EMPTY_WRITE = """
+        perl -e 'syswrite STDOUT, ""' >&3 &
+        until grep -q 'D (' /proc/$!/status && grep nfs_file_write /proc/$!/stack; do sleep 0.2; done
+        cat /proc/$!/stack
+        tc qdisc del dev lo root
+        wait
+        %s -f raw -t none -i native -c 'write 0 4k' /mnt/disk
+        ip link set lo down
+        perl -e 'defined syswrite STDOUT, "" or die $!' >&3
+        ip link set lo up
+        """;
+
     @ParameterizedTest
     @ValueSource(strings = {"bookworm", "trixie"})
-    void aCancelledReadGivesZerosOnlyInTheOlderQemuAndATouchWaitsForWrites(String release) {
+    void aCancelledReadGivesZerosOnlyInTheOlderQemuAndBothQuestionsWaitForWrites(String release) {
         Programs programs = Programs.here();
         Instance.prepareGuest(programs);
         NfsCluster.prepare();
@@ -68,6 +90,10 @@ class NfsCancelTest {
             assertThat(read.contains("Pattern verification failed")).as(read).isEqualTo(release.equals("bookworm"));
             assertThat(vm.run(HALF_DONE.formatted(qemuIo, "WRITE", "write -P 66") + TOUCH + CANCEL))
                     .contains("inode_dio_wait");
+            String emptyWrite = HALF_DONE.formatted(qemuIo, "WRITE", "write -P 67") + EMPTY_WRITE.formatted(qemuIo);
+            assertThat(vm.run(emptyWrite)).contains("inode_dio_wait");
+            vm.run(VERSION_4);
+            assertThat(vm.run(emptyWrite)).contains("inode_dio_wait");
         }
     }
 

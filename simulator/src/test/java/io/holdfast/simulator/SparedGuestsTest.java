@@ -436,6 +436,15 @@ class SparedGuestsTest {
                         + "rack-power-cut@409589+8564:1.0,bmc-slow@680737+158000:2.1,both-networks-cut@720737+118000:2.0");
     }
 
+    @Test
+    void aKilledGuestWithDisksOnTwoKindsOfExportResetsNoHost() {
+        harmless(
+                830000246,
+                "902855/power-off@138449+24043:1.1,storage-switch-down@155762+75037:0.1,"
+                        + "both-networks-cut@164106+14920:0.0,keeper-killed@690988+0:2.1,"
+                        + "rack-switch-down@692179+58335:0.1");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

@@ -1,7 +1,7 @@
 package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.lease.GuardedTools;
-import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -47,9 +47,7 @@ final class SelfFence implements Runnable {
     private final Runnable post;
     private final LongSupplier bootNanos;
     private final Map<RunId, VirtualMachine> killed = new ConcurrentHashMap<>();
-    /** The processes that the agent has announced as parkable, also if it has begun to kill them since. */
-    private final Set<ProcessId> guests = ConcurrentHashMap.newKeySet();
-
+    private final KilledGuests killedGuests;
     private final AtomicLong passes = new AtomicLong();
 
     /** {@code post} tells the agent of {@link #killed}. */
@@ -68,6 +66,8 @@ final class SelfFence implements Runnable {
         this.nfs = nfs;
         this.post = post;
         this.bootNanos = bootNanos;
+        killedGuests = new KilledGuests(
+                nfs, FileWrites.Mounts::new, Thread.ofPlatform().daemon().name("nfs-direct")::start, bootNanos);
     }
 
     @Override
@@ -94,8 +94,7 @@ final class SelfFence implements Runnable {
     private boolean tick() {
         List<GuardedRun> all = runs.all();
         parking.review(all);
-        all.stream().filter(GuardedRun::getParkable).map(GuardedRun::getProcess).forEach(guests::add);
-        guests.retainAll(all.stream().map(GuardedRun::getProcess).collect(Collectors.toSet()));
+        killedGuests.review(all);
         // Only the agent's announcement tells whether a process may be parked. The search lists it once more.
         Map<ProcessId, GuardedRun> parkable = new HashMap<>();
         for (GuardedRun run : all) {
@@ -117,7 +116,8 @@ final class SelfFence implements Runnable {
         for (GuardedRun run : runs.withAllDatastores(unparkable)) {
             frozenFirst(run).ifPresentOrElse(toPark::add, () -> doomed.add(run));
         }
-        killOnLoss(doomed);
+        List<GuardedRun> ready = killedGuests.readyToKill(doomed);
+        killOnLoss(ready);
         if (!toPark.isEmpty()) {
             List<GuardedRun> failed = parking.freeze(List.copyOf(toPark));
             killOnLoss(failed);
@@ -140,7 +140,7 @@ final class SelfFence implements Runnable {
             killed.keySet().retainAll(known);
         }
         // A killed process needs the processor to end, and this thread would take it away at real-time priority.
-        return !runs.follows(doomed) || !toPark.isEmpty() || !unfrozen.isEmpty();
+        return !runs.follows(doomed) || ready.size() < doomed.size() || !toPark.isEmpty() || !unfrozen.isEmpty();
     }
 
     /** A run that must die, as {@link Parking} is to take it. Empty: it is killed at once. */
@@ -174,15 +174,8 @@ final class SelfFence implements Runnable {
     /** The runs that may write without a lease. The watchdog may be fed only while there is none. */
     List<GuardedRun> uncovered() {
         return runs.all().stream()
-                .filter(run -> !(covered(run) || diesWithRetainedWrites(run)) || !sites.covered(run))
+                .filter(run -> !(covered(run) || killedGuests.silent(run, leases::held)) || !sites.covered(run))
                 .toList();
-    }
-
-    /** A killed guest lives on until the NFS server has answered its writes. It is as silent as a parked one. */
-    private boolean diesWithRetainedWrites(GuardedRun run) {
-        return guests.contains(run.getProcess())
-                && run.getDatastoresList().stream().allMatch(id -> leases.held(id) || nfs.retains(id))
-                && QemuProcesses.dying(run.getProcess().getPid());
     }
 
     /**

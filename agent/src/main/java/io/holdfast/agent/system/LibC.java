@@ -45,6 +45,8 @@ public final class LibC {
     public static final int ERESTARTSYS = 512;
 
     private static final int CLOCK_BOOTTIME = 7;
+    private static final int F_GETFL = 3;
+    private static final int F_SETFL = 4;
     private static final int F_SETOWN = 8;
     private static final int F_SETSIG = 10;
     private static final int F_NOTIFY = 1026;
@@ -190,6 +192,13 @@ public final class LibC {
     /** With O_DIRECT: reads and writes bypass the host's cache. */
     public static int openDirect(String path, int flags) throws NativeException {
         return open(path, flags | Architecture.host().directIo);
+    }
+
+    /** Takes O_DIRECT from an open file, for every process that shares it. False: the file did not have it. */
+    public static boolean clearDirect(int descriptor) throws NativeException {
+        long flags = syscall("F_GETFL", SystemCall.FCNTL, descriptor, F_GETFL, 0, 0);
+        syscall("F_SETFL", SystemCall.FCNTL, descriptor, F_SETFL, flags & ~Architecture.host().directIo, 0);
+        return (flags & Architecture.host().directIo) != 0;
     }
 
     /** Closes a descriptor; an error is of no use to anybody and ignored. */

@@ -93,7 +93,10 @@ public final class SimKeeper extends Actor {
         }
         world.say(host.id.value(), "lease keeper starts");
         receive(() -> {
-            host.processes().forEach(process -> process.parking = false);
+            for (SimProcess process : host.processes()) {
+                process.parking = false;
+                process.askedBeforeKill = false;
+            }
             for (int storage = 0; storage < leases.length; storage++) {
                 outstanding[storage] = false;
                 long granted = leases[storage].generation() == recordGeneration[storage]
@@ -345,16 +348,23 @@ public final class SimKeeper extends Actor {
         }
     }
 
-    /** A killed guest lives on until the NFS server has answered its writes. */
+    /**
+     * A killed guest lives on until the NFS server has answered its writes. That it has none for an export that retains
+     * none is known only if this keeper has asked before the kill.
+     */
     private boolean onlyDyingGuestsRetain(SimStorage storage) {
-        return host.retainsWrites(storage.id)
-                && host.disk.incoming.isEmpty()
+        return host.disk.incoming.isEmpty()
                 && host.allOn(storage).stream()
                         .allMatch(process -> process.dying
+                                && (host.retainsWrites(storage.id) || provenQuiet(process, storage))
                                 && !process.stuck
                                 && process.running
                                 && !process.vm.sharesDisks()
                                 && !process.vm.hasPassthrough());
+    }
+
+    private boolean provenQuiet(SimProcess process, SimStorage storage) {
+        return process.askedBeforeKill && storage.unboundedWrites(host) && process.writesHeld == process.writesRetained;
     }
 
     private void fence(SimStorage storage) {
@@ -368,6 +378,8 @@ public final class SimKeeper extends Actor {
                 process.parking = true;
                 after(fenceNanos(), () -> park(process));
             } else {
+                process.askedBeforeKill |=
+                        !process.dying && process.leased.stream().anyMatch(host::retainsWrites);
                 kill(process);
             }
         }

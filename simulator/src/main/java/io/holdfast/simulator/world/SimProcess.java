@@ -40,6 +40,8 @@ public final class SimProcess {
 
     /** The lease keeper is about to park it. */
     boolean parking;
+    /** The running lease keeper has asked the kernel for its writes to each export, and then killed it. */
+    boolean askedBeforeKill;
     /** Frozen by the lease keeper. */
     boolean parked;
     /** Writes that the kernel holds until the path is back. Nobody can take them back, and the process can't end. */

@@ -54,7 +54,8 @@ public final class FileWrites {
         /** Reads the kernel's table when it is first needed. */
         public Mounts() {}
 
-        Mounts(String table) {
+        /** @param table in the form of /proc/self/mountinfo */
+        public Mounts(String table) {
             this.table = table;
         }
 
@@ -74,6 +75,20 @@ public final class FileWrites {
             return found;
         }
 
+        /** Whether this path, which has no links, lies on NFS. */
+        public boolean onNfs(String path) throws IOException {
+            return holding(path).filter(Mount::nfs).isPresent();
+        }
+
+        /** Whether a write to this path may wait in the kernel for a server. */
+        boolean waitsForServer(String path) throws IOException {
+            return !NO_DISK.matcher(path).lookingAt()
+                    && holding(path)
+                            .filter(mount ->
+                                    mount.unboundedWrites() && !mount.type().equals("hugetlbfs"))
+                            .isPresent();
+        }
+
         private Optional<Mount> holding(String path) throws IOException {
             if (all == null) {
                 all = Mount.parse(table());
@@ -90,7 +105,7 @@ public final class FileWrites {
     public static Set<Integer> onNfs(Map<Integer, String> written, Mounts mounts) throws IOException {
         Set<Integer> found = new HashSet<>();
         for (Map.Entry<Integer, String> open : written.entrySet()) {
-            if (mounts.holding(open.getValue()).filter(Mount::nfs).isPresent()) {
+            if (mounts.onNfs(open.getValue())) {
                 found.add(open.getKey());
             }
         }
@@ -147,11 +162,7 @@ public final class FileWrites {
             String path = open.getValue();
             if (holds(exports, path)) {
                 files.add(open.getKey());
-            } else if (!NO_DISK.matcher(path).lookingAt()
-                    && mounts.holding(path)
-                            .filter(mount ->
-                                    mount.unboundedWrites() && !mount.type().equals("hugetlbfs"))
-                            .isPresent()) {
+            } else if (mounts.waitsForServer(path)) {
                 // A disk may be a symbolic link that leads there.
                 throw new IOException("it writes " + path + ", outside its datastores");
             }
