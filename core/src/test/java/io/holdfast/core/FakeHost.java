@@ -85,6 +85,9 @@ final class FakeHost {
     boolean full;
     boolean unboundedWrites;
     /** It has the permit to park all the same. */
+    /** Its slot says that its guests are dead, and have only retained writes left. */
+    boolean marksKilled;
+
     boolean retainsWrites;
     /** The same for {@link #SECOND} alone. */
     boolean unboundedOnSecond;
@@ -368,7 +371,8 @@ final class FakeHost {
             return leftInSlot;
         }
         List<SlotVm> result = new ArrayList<>();
-        running.forEach((vm, run) -> result.add(new SlotVm(vm, run, false, false, wakesByMail && parked.contains(vm))));
+        running.forEach((vm, run) ->
+                result.add(new SlotVm(vm, run, false, false, wakesByMail && parked.contains(vm), marksKilled)));
         ended.values()
                 .forEach(status -> result.add(
                         new SlotVm(status.vm(), status.run(), true, status.endCause() == EndCause.MIGRATED)));

@@ -105,6 +105,28 @@ class RetainedWritesTest {
     }
 
     @Test
+    void theMarkOfADeadGuestEndsItsRunAndItsVolumesAreStored() {
+        host.managementCut = true;
+        host.marksKilled = true;
+        world.until(60_000, () -> world.state.placements().get(vm).run() == 2);
+
+        assertThat(world.database.stored.facts().get(host.id).retention().runs())
+                .extracting(HostFacts.RetainedRun::vm)
+                .contains(vm);
+    }
+
+    @Test
+    void thatMarkProvesNothingWithoutAStoredPermit() {
+        world.hosts.values().forEach(each -> each.lateWrites = LateWrites.POSSIBLE);
+        world.run(3000);
+        host.managementCut = true;
+        host.marksKilled = true;
+        world.run(60_000);
+
+        assertThat(world.state.placements().get(vm).run()).isEqualTo(1);
+    }
+
+    @Test
     void aRunningVmIsRefusedSuchADisk() {
         giveUpParkedGuest();
         Disk former = world.state.vms().get(vm).disks().getFirst();

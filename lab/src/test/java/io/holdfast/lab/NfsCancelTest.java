@@ -61,8 +61,11 @@ class NfsCancelTest {
         cat /proc/$!/stack
         """;
 
-    /** With a write under way, and then with none and a server that is silent. */
+    /** With a write of a killed process under way, and then with none and a server that is silent. */
     private static final String EMPTY_WRITE = """
+        kill -9 $!
+        until grep -q exit_aio /proc/$!/task/*/stack; do sleep 0.2; done
+        [ "$(ls -l /proc/$!/task/*/fd | grep -c /mnt/disk)" -ge 2 ]
         perl -e 'syswrite STDOUT, ""' >&3 &
         until grep -q 'D (' /proc/$!/status && grep nfs_file_write /proc/$!/stack; do sleep 0.2; done
         cat /proc/$!/stack

@@ -445,6 +445,33 @@ class SparedGuestsTest {
                         + "rack-switch-down@692179+58335:0.1");
     }
 
+    @Test
+    void neitherDoesOneThatEndsByItself() {
+        harmless(
+                930001742,
+                "706130/disk-full@144995+84306:0.1,both-switches-down@304085+89763:0.1,guest-shut-down@304109+0:1.1");
+    }
+
+    @Test
+    void aVmWithRetainedWritesRestartsAlthoughItsHostKeepsItsOtherDatastore() {
+        harmless(930003757, "838468/storage-cut@660468+118000:1.0");
+        harmless(
+                930003757,
+                "838468/guest-shut-down@148219+0:1.1,host-enrolled@150041+17725:1.1,agent-broken@166952+48483:2.1,"
+                        + "power-cut@329646+51237:0.0,agent-killed@331591+0:0.1,power-off-on-hang@620468+0:1.4,"
+                        + "management-cut@660468+118000:1.0,storage-cut@660468+118000:1.0");
+    }
+
+    @Test
+    void theCloneOfAHostHasNoCertificateAfterAnEnrolment() {
+        harmless(
+                930002108,
+                "861008/power-cut@111638+43353:2.1,storage-repeats@112093+46921:2.1,"
+                        + "manager-dies-before-commit@114524+0:1.1,bmc-says-off@318288+25139:0.1,"
+                        + "storage-stalled@318637+4096:1.1,bmc-says-off@352137+36279:0.0,host-cloned@405398+22358:0.0,"
+                        + "host-enrolled@414718+51611:0.0,power-cut@683008+118000:2.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

@@ -17,6 +17,7 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.ProcessId;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.HandOverMarks;
+import io.holdfast.protocol.lease.KilledMarks;
 import io.holdfast.protocol.lease.ParkedMarks;
 import io.holdfast.protocol.lease.PlaneView;
 
@@ -116,15 +117,28 @@ public final class AgentStatusWriter {
                 status.addEnded(HandOverMarks.of(end.vmId(), end.run()));
             }
         }
+        markKilled(status);
         markParked(status);
         board.post(status);
+    }
+
+    private void markKilled(AgentStatus.Builder status) {
+        board.keeper().getKilledRetainingList().stream()
+                .filter(killed -> status.getRetainingExportsList().containsAll(killed.getRetainedList()))
+                .limit(roomForMarks(status))
+                .forEach(killed -> status.addEnded(KilledMarks.of(
+                        killed.getRun().getVmId(), killed.getRun().getRun())));
+    }
+
+    private static int roomForMarks(AgentStatus.Builder status) {
+        return Math.max(0, ParkedMarks.SLOT_ENTRIES - status.getRunsCount() - status.getEndedCount());
     }
 
     /** The runs that find no room get their marks when the first ones have been woken. */
     private void markParked(AgentStatus.Builder status) {
         status.getRunsList().stream()
                 .filter(run -> run.getParkable() && leases.parked(run.getVmId(), run.getRun()))
-                .limit(Math.max(0, ParkedMarks.SLOT_ENTRIES - status.getRunsCount() - status.getEndedCount()))
+                .limit(roomForMarks(status))
                 .toList()
                 .forEach(run -> status.addEnded(ParkedMarks.of(run.getVmId(), run.getRun())));
     }

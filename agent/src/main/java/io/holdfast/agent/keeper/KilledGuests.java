@@ -1,139 +1,235 @@
 package io.holdfast.agent.keeper;
 
+import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.storage.nfs.DirectRequests;
 import io.holdfast.agent.storage.nfs.FileWrites;
-import io.holdfast.agent.system.Freezer;
 import io.holdfast.agent.system.FrozenProcess;
 import io.holdfast.agent.system.QemuProcesses;
+import io.holdfast.agent.system.StorageSockets;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.FrozenRun;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
+import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.function.LongSupplier;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The killed guests that live on until an NFS server has answered their retained writes (docs/decisions/nfs.md). Such a
- * guest is as silent as a parked one if it has no write under way to any other export. A dying process can't be asked,
- * so a guest with disks on both kinds of export is frozen and asked before its kill.
+ * The dead guests whose processes live on until an NFS server has answered their retained writes
+ * (docs/decisions/nfs.md). Of one with disks on several datastores it proves that no other write is left. Then the
+ * watchdog may be fed, and the VM may restart although the host keeps its other leases.
  *
- * <p>Only the thread of the {@link SelfFence} changes anything.
+ * <p>It has a thread of its own, and questions never wait for it.
  */
-final class KilledGuests {
-    /** How long a kill waits for the guest's threads to reach the freezer. It is well within K of every profile. */
-    private static final long FREEZING_NANOS = 200_000_000;
+final class KilledGuests implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(KilledGuests.class);
+    private static final long ROUND_NANOS = 100_000_000;
+    /** A listing takes a system call for each descriptor, so a living guest gets one in so many rounds. */
+    private static final int ROUNDS_BETWEEN_LISTINGS = 20;
 
-    /** @param ended succeeds when the guest has no write left to these datastores */
-    private record Question(List<String> datastores, Future<Void> ended) {}
+    /** A guest that has disks on several datastores, of which one retains. */
+    private final class Followed {
+        final DirectRequests files = new DirectRequests(threads);
+        int rounds;
 
+        @Nullable
+        Future<Void> question;
+
+        /** The datastores whose files were left out of the question. */
+        List<String> retained = List.of();
+    }
+
+    private final Supplier<Welcome> welcome;
     private final NfsRequests nfs;
+    private final QueuedWrites queued;
     private final Supplier<FileWrites.Mounts> mounts;
     private final Executor threads;
-    private final LongSupplier bootNanos;
+    private final Runnable post;
     /** The processes that the agent has announced as parkable, also if it has begun to kill them since. */
     private final Set<ProcessId> guests = ConcurrentHashMap.newKeySet();
 
-    private final Map<ProcessId, Long> frozenSince = new HashMap<>();
-    private final Map<ProcessId, Question> questions = new ConcurrentHashMap<>();
+    private final Map<ProcessId, Followed> followed = new HashMap<>();
+    private final Map<ProcessId, FrozenRun> proven = new ConcurrentHashMap<>();
+    private volatile List<GuardedRun> listed = List.of();
 
-    /** {@code threads} needs one for each guest, because a question lasts as long as a write hangs. */
-    KilledGuests(NfsRequests nfs, Supplier<FileWrites.Mounts> mounts, Executor threads, LongSupplier bootNanos) {
+    /**
+     * @param threads see {@link DirectRequests}
+     * @param post publishes {@link #list}
+     */
+    KilledGuests(
+            Supplier<Welcome> welcome,
+            StorageSockets sockets,
+            NfsRequests nfs,
+            Supplier<FileWrites.Mounts> mounts,
+            Executor threads,
+            Runnable post) {
+        this.welcome = welcome;
         this.nfs = nfs;
+        queued = new QueuedWrites(welcome, sockets, QueuedWrites.ofKernel(nfs));
         this.mounts = mounts;
         this.threads = threads;
-        this.bootNanos = bootNanos;
+        this.post = post;
     }
 
     /** Notes the guests among these runs, and forgets the processes that are not among them. */
     void review(List<GuardedRun> all) {
         all.stream().filter(GuardedRun::getParkable).map(GuardedRun::getProcess).forEach(guests::add);
         guests.retainAll(all.stream().map(GuardedRun::getProcess).collect(Collectors.toSet()));
-        frozenSince.keySet().retainAll(guests);
-        questions.keySet().retainAll(guests);
+        listed = all;
     }
 
-    /** Whether it is a killed guest whose only writes without a lease are retained ones. */
+    /** Whether it is a dead guest whose only writes without a lease are retained ones. */
     boolean silent(GuardedRun run, Predicate<String> leaseHeld) {
-        List<String> proven = questions.get(run.getProcess()) instanceof Question question
-                        && question.ended().state() == Future.State.SUCCESS
-                ? question.datastores()
-                : List.of();
+        FrozenRun proof = proven.get(run.getProcess());
+        Predicate<String> drained = id -> proof != null
+                && proof.getRun().getDatastoresList().contains(id)
+                && !proof.getRetainedList().contains(id);
         return guests.contains(run.getProcess())
                 && run.getDatastoresList().stream()
-                        .allMatch(id -> leaseHeld.test(id) || nfs.retains(id) || proven.contains(id))
+                        .allMatch(drained.or(leaseHeld).or(nfs::retains))
                 && QemuProcesses.dying(run.getProcess().getPid());
     }
 
-    /**
-     * Gives those of these runs that are to be killed now. The others are frozen, and must be named again soon. It
-     * never waits. Each run must name all its datastores.
-     */
-    List<GuardedRun> readyToKill(List<GuardedRun> doomed) {
-        FileWrites.Mounts table = mounts.get();
-        Set<ProcessId> waiting = new HashSet<>();
-        Set<ProcessId> seen = new HashSet<>();
-        for (GuardedRun run : doomed) {
-            try {
-                if (seen.add(run.getProcess()) && !askedIfNeeded(run, table)) {
-                    waiting.add(run.getProcess());
-                }
-            } catch (IOException noProof) {
-                // It counts as a writer until it is gone.
-            }
-        }
-        return doomed.stream()
-                .filter(run -> !waiting.contains(run.getProcess()))
-                .toList();
+    /** Those that have no write left but retained ones. */
+    List<FrozenRun> list() {
+        return List.copyOf(proven.values());
     }
 
-    /** False: a thread has not reached the freezer yet. */
-    private boolean askedIfNeeded(GuardedRun run, FileWrites.Mounts table) throws IOException {
-        ProcessId id = run.getProcess();
-        if (!guests.contains(id) || questions.containsKey(id) || QemuProcesses.dying(id.getPid())) {
-            return true;
+    @Override
+    public void run() {
+        while (!Thread.interrupted()) {
+            try {
+                round();
+            } catch (RuntimeException e) {
+                LOG.error("the look at dead guests failed; it's tried again", e);
+            }
+            LockSupport.parkNanos(ROUND_NANOS);
         }
-        List<String> retainedFolders = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        for (Datastore export : nfs.among(run.getDatastoresList())) {
-            String folder = export.getSharedPath().getPath();
-            if (nfs.retains(export.getDatastoreId())) {
-                retainedFolders.add(folder + "/");
-            } else if (!nfs.cancels(export.getDatastoreId()) && table.onNfs(folder)) {
-                others.add(export.getDatastoreId());
+    }
+
+    void round() {
+        Map<ProcessId, GuardedRun> wanted = withSeveralDatastores();
+        followed.entrySet().removeIf(each -> {
+            boolean gone = !wanted.containsKey(each.getKey());
+            if (gone) {
+                each.getValue().files.close();
+                queued.forget(each.getKey());
+            }
+            return gone;
+        });
+        boolean changed = proven.keySet().retainAll(wanted.keySet());
+        FileWrites.Mounts table = mounts.get();
+        List<GuardedRun> quiet = new ArrayList<>();
+        wanted.forEach((process, run) -> {
+            try {
+                if (!proven.containsKey(process)
+                        && quiet(run, followed.computeIfAbsent(process, _ -> new Followed()), table)) {
+                    quiet.add(run);
+                }
+            } catch (IOException noProof) {
+                // It counts as a writer until it is gone, or a later round finds the proof.
+            }
+        });
+        for (GuardedRun run : quiet.isEmpty() ? quiet : queued.ended(quiet, (_, _) -> {})) {
+            if (followed.get(run.getProcess()) instanceof Followed guest) {
+                proven.put(
+                        run.getProcess(),
+                        FrozenRun.newBuilder()
+                                .setRun(run)
+                                .addAllRetained(guest.retained)
+                                .build());
+                changed = true;
             }
         }
-        if (retainedFolders.isEmpty() || others.isEmpty()) {
-            return true;
+        if (changed) {
+            post.run();
         }
-        long since = frozenSince.computeIfAbsent(id, _ -> bootNanos.getAsLong());
-        Freezer.freeze(id.getPid(), id.getStartTicks());
-        FrozenProcess process = new FrozenProcess(id.getPid(), id.getStartTicks());
-        Map<Integer, String> written = process.descriptors().writtenFiles();
-        Map<Integer, String> asked = new HashMap<>(written);
-        asked.values().removeIf(path -> retainedFolders.stream().anyMatch(path::startsWith));
-        Set<Integer> retained = new HashSet<>(written.keySet());
-        retained.removeAll(asked.keySet());
-        // The listing is final only if no thread has changed it on its way to the freezer.
-        if (!process.stillOrWaitingFor(retained)
-                || !process.descriptors().writtenFiles().equals(written)) {
-            return bootNanos.getAsLong() - since >= FREEZING_NANOS;
+    }
+
+    /** A run is listed twice, and each listing may name other datastores. */
+    private Map<ProcessId, GuardedRun> withSeveralDatastores() {
+        Map<ProcessId, GuardedRun> whole = new HashMap<>();
+        for (GuardedRun run : listed) {
+            if (guests.contains(run.getProcess())) {
+                whole.merge(
+                        run.getProcess(),
+                        run,
+                        (first, second) -> first.toBuilder()
+                                .addAllDatastores(second.getDatastoresList().stream()
+                                        .filter(id -> !first.getDatastoresList().contains(id))
+                                        .toList())
+                                .build());
+            }
         }
-        Future<Void> ended = DirectRequests.ended(process, asked, table, threads);
-        // Somebody else's kill may have taken its descriptors away while they were listed.
-        if (!QemuProcesses.dying(id.getPid())) {
-            questions.put(id, new Question(others, ended));
+        whole.values()
+                .removeIf(run -> run.getDatastoresCount() < 2
+                        || run.getDatastoresList().stream().noneMatch(nfs::retains));
+        return whole;
+    }
+
+    /** Whether the guest is dead, and no file, device or open connection has a write of it that is not retained. */
+    private boolean quiet(GuardedRun run, Followed guest, FileWrites.Mounts table) throws IOException {
+        FrozenProcess process =
+                new FrozenProcess(run.getProcess().getPid(), run.getProcess().getStartTicks());
+        List<String> retained =
+                run.getDatastoresList().stream().filter(nfs::retains).toList();
+        List<Datastore> others = nfs.among(run.getDatastoresList()).stream()
+                .filter(export -> !retained.contains(export.getDatastoreId()))
+                .toList();
+        if (!QemuProcesses.dying(process.pid())) {
+            if (!others.isEmpty() && guest.rounds++ % ROUNDS_BETWEEN_LISTINGS == 0) {
+                guest.files.follow(process, toAsk(process.descriptors(), retained, table));
+            }
+            return false;
         }
-        return true;
+        if (!(process.lastDescriptors().orElse(null) instanceof FrozenProcess.Descriptors open)) {
+            return false;
+        }
+        if (guest.question == null) {
+            for (Datastore export : others) {
+                if (!table.onNfs(Drivers.of(export).sourceFolder())) {
+                    return false;
+                }
+            }
+            guest.question = guest.files.ended(toAsk(open, retained, table).values());
+            guest.retained = retained;
+        }
+        return guest.question.state() == Future.State.SUCCESS
+                && FrozenProcess.drained(open.blockDevices())
+                && !StorageSockets.holdData(open, Drivers.ports(welcome.get(), run.getDatastoresList()));
+    }
+
+    /** The written files whose requests may wait for a server, and must not remain. */
+    private Map<Integer, String> toAsk(FrozenProcess.Descriptors open, List<String> retained, FileWrites.Mounts table)
+            throws IOException {
+        List<Datastore> exports = nfs.among(retained);
+        Map<Integer, String> files = new HashMap<>();
+        for (Map.Entry<Integer, String> file : open.writtenFiles().entrySet()) {
+            String path = file.getValue();
+            if (table.waitsForServer(path)
+                    && exports.stream()
+                            .noneMatch(
+                                    export -> path.startsWith(Drivers.of(export).sourceFolder() + "/"))) {
+                if (!table.onNfs(path)) {
+                    throw new IOException("it writes " + path + ", which is not on NFS");
+                }
+                files.put(file.getKey(), path);
+            }
+        }
+        return files;
     }
 }

@@ -8,6 +8,7 @@ import io.holdfast.agent.state.RunJournal;
 import io.holdfast.agent.state.StatusBoard;
 import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.agent.system.HostProcesses;
 import io.holdfast.agent.system.ProcessWatch;
 import io.holdfast.agent.system.QemuProcesses;
@@ -60,6 +61,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
     private final KeptLeases leases;
     private final Parking parking;
     private final SiteFreeze sites;
+    private final KilledGuests killedGuests;
     private final SelfFence fence;
     private final WatchdogFeeder feeder;
     private final WatchdogTrial trial;
@@ -93,7 +95,14 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         parking = new Parking(
                 board.keeper().getFrozenList(), () -> welcome, sockets, nfs, this::changed, host.bootNanos());
         sites = new SiteFreeze(board.keeper().getSiteFrozenList(), board::agent, this::changed, host.bootNanos());
-        fence = new SelfFence(leases, runs, parking, sites, nfs, this::changed, host.bootNanos());
+        killedGuests = new KilledGuests(
+                () -> welcome,
+                sockets,
+                nfs,
+                FileWrites.Mounts::new,
+                Thread.ofPlatform().daemon().name("nfs-direct")::start,
+                this::changed);
+        fence = new SelfFence(leases, runs, parking, sites, nfs, killedGuests, this::changed, host.bootNanos());
         FormerIdentity former = new FormerIdentity(processes, watchdog);
         feeder = new WatchdogFeeder(
                 watchdog,
@@ -128,6 +137,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
         daemon("self-fence", fence);
         daemon("watchdog", feeder);
         daemon("nfs-requests", nfs);
+        daemon("killed-guests", killedGuests);
         daemon("sign-of-life", sign);
         daemon("vm-search", runs);
         daemon("firmware-ends", firmware);
@@ -236,6 +246,7 @@ public final class LeaseKeeper implements LeaseRenewal.Surroundings, OwnersLook.
                     .addAllSiteFrozen(sites.list())
                     .addAllKilled(fence.killed())
                     .addAllFrozen(parking.list())
+                    .addAllKilledRetaining(killedGuests.list())
                     .addAllHarmless(runs.harmless())
                     .addAllSending(sockets.sending())
                     .setWatchdog(Watchdog.newBuilder()

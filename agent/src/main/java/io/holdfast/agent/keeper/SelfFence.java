@@ -1,7 +1,6 @@
 package io.holdfast.agent.keeper;
 
 import io.holdfast.agent.lease.GuardedTools;
-import io.holdfast.agent.storage.nfs.FileWrites;
 import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.GuardedRun;
 import io.holdfast.protocol.agent.ProcessId;
@@ -57,6 +56,7 @@ final class SelfFence implements Runnable {
             Parking parking,
             SiteFreeze sites,
             NfsRequests nfs,
+            KilledGuests killedGuests,
             Runnable post,
             LongSupplier bootNanos) {
         this.leases = leases;
@@ -64,10 +64,9 @@ final class SelfFence implements Runnable {
         this.parking = parking;
         this.sites = sites;
         this.nfs = nfs;
+        this.killedGuests = killedGuests;
         this.post = post;
         this.bootNanos = bootNanos;
-        killedGuests = new KilledGuests(
-                nfs, FileWrites.Mounts::new, Thread.ofPlatform().daemon().name("nfs-direct")::start, bootNanos);
     }
 
     @Override
@@ -116,8 +115,7 @@ final class SelfFence implements Runnable {
         for (GuardedRun run : runs.withAllDatastores(unparkable)) {
             frozenFirst(run).ifPresentOrElse(toPark::add, () -> doomed.add(run));
         }
-        List<GuardedRun> ready = killedGuests.readyToKill(doomed);
-        killOnLoss(ready);
+        killOnLoss(doomed);
         if (!toPark.isEmpty()) {
             List<GuardedRun> failed = parking.freeze(List.copyOf(toPark));
             killOnLoss(failed);
@@ -140,7 +138,7 @@ final class SelfFence implements Runnable {
             killed.keySet().retainAll(known);
         }
         // A killed process needs the processor to end, and this thread would take it away at real-time priority.
-        return !runs.follows(doomed) || ready.size() < doomed.size() || !toPark.isEmpty() || !unfrozen.isEmpty();
+        return !runs.follows(doomed) || !toPark.isEmpty() || !unfrozen.isEmpty();
     }
 
     /** A run that must die, as {@link Parking} is to take it. Empty: it is killed at once. */

@@ -20,10 +20,13 @@ public final class Retention {
         permitted.addAll(keeper.board().agent().getRetainingExportsList());
     }
 
-    /** Nothing changes under a frozen run: the leader's wake goes by the way in which that run was parked. */
+    /**
+     * Nothing changes under a frozen run: the leader's wake goes by the way in which that run was parked. Nor does it
+     * under a dying one, whose mark in the slot rests on the permit.
+     */
     synchronized void received(Grant grant) {
         KeeperStatus status = keeper.board().keeper();
-        if (status.getFrozenCount() > 0) {
+        if (status.getFrozenCount() > 0 || status.getKilledRetainingCount() > 0) {
             return;
         }
         grant.getMayRetainMap().forEach((id, may) -> {

@@ -242,6 +242,31 @@ public record FrozenProcess(int pid, long startTicks) {
         }
     }
 
+    /** The kernel's name of a descriptor of this very process, such as a borrowed one. */
+    public static String ownTarget(int descriptor) throws IOException {
+        return Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
+    }
+
+    /**
+     * What a dying process still has open. Only the thread that waits for its last requests shows that. Empty: a thread
+     * has not begun to end, and so may still write; or all files are closed, and the process is about to go.
+     */
+    public Optional<Descriptors> lastDescriptors() throws IOException {
+        List<Integer> threads = list(proc("task")).stream()
+                .map(thread -> Integer.parseInt(String.valueOf(thread.getFileName())))
+                .toList();
+        if (Integer.parseInt(stat(proc("stat"))[THREADS_FIELD]) == threads.size()
+                && threads.stream().allMatch(QemuProcesses::dying)) {
+            for (int thread : threads) {
+                Descriptors open = new FrozenProcess(thread, startTicks).descriptors();
+                if (!open.targets().isEmpty()) {
+                    return Optional.of(open);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Gives a pidfd, which the caller closes. */
     int open() throws IOException {
         return QemuProcesses.open(pid, startTicks).orElseThrow(() -> new IOException("the process has ended"));

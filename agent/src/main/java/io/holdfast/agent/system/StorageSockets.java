@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -213,13 +214,26 @@ public final class StorageSockets {
 
     /** Those of these ports for which it does. The kernel walks all connections of the host for it, so ask seldom. */
     public static Set<Integer> portsWithOrphanedData(Collection<Integer> remotePorts) throws IOException {
+        return portsWithData(remotePorts, "0"::equals);
+    }
+
+    /** The same for the connections that a dying process still has open. */
+    public static boolean holdData(FrozenProcess.Descriptors open, List<Integer> remotePorts) throws IOException {
+        return !portsWithData(remotePorts, inode -> open.targets().containsValue("socket:[" + inode + "]"))
+                .isEmpty();
+    }
+
+    private static Set<Integer> portsWithData(Collection<Integer> remotePorts, Predicate<String> inodes)
+            throws IOException {
         Set<Integer> found = new HashSet<>();
         for (Path table : remotePorts.isEmpty() ? List.<Path>of() : TABLES) {
             try {
                 String text = Files.readString(table, StandardCharsets.US_ASCII);
                 for (int port : remotePorts) {
                     String suffix = ":" + HexFormat.of().withUpperCase().toHexDigits((short) port);
-                    if (text.lines().skip(1).anyMatch(line -> line.contains(suffix) && holdsData(line, suffix))) {
+                    if (text.lines()
+                            .skip(1)
+                            .anyMatch(line -> line.contains(suffix) && holdsData(line, suffix, inodes))) {
                         found.add(port);
                     }
                 }
@@ -230,10 +244,10 @@ public final class StorageSockets {
         return found;
     }
 
-    private static boolean holdsData(String line, String portSuffix) {
+    private static boolean holdsData(String line, String portSuffix, Predicate<String> inodes) {
         List<String> fields = List.of(BLANKS.split(line.strip()));
         return fields.size() > INODE
-                && fields.get(INODE).equals("0")
+                && inodes.test(fields.get(INODE))
                 && fields.get(REMOTE).endsWith(portSuffix)
                 && !fields.get(QUEUES).startsWith("00000000:");
     }

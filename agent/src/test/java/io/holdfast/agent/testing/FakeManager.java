@@ -51,6 +51,7 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
     private volatile boolean leader = true;
     private volatile boolean granting;
     private volatile Map<String, Integer> graceMillis = Map.of();
+    private volatile Map<String, Boolean> mayRetain = Map.of();
     private @Nullable Server server;
     private int port;
 
@@ -101,11 +102,17 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
         graceMillis = millis;
     }
 
+    /** The permits in its grants to retain writes, by datastore. */
+    public void mayRetain(Map<String, Boolean> permits) {
+        mayRetain = permits;
+    }
+
     private synchronized void grant(Report answered, StreamObserver<ManagerMessage> toAgent) {
         Grant.Builder grant = Grant.newBuilder()
                 .setGiven(LeaderInstant.newBuilder().setEpoch(epoch).setNanos(System.nanoTime()))
                 .setBootId(hellos.getLast().getBootId())
                 .putAllGraceMillis(graceMillis)
+                .putAllMayRetain(mayRetain)
                 .setReportSentNanos(answered.getSentNanos());
         answered.getLeasesList().stream()
                 .filter(LeaseStatus::getHeld)
@@ -123,7 +130,7 @@ public final class FakeManager extends AgentLinkGrpc.AgentLinkImplBase implement
         }
     }
 
-    private Welcome current() {
+    public Welcome current() {
         return welcome.toBuilder()
                 .setEpoch(epoch)
                 .setLeader(leader)

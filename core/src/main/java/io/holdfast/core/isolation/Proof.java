@@ -41,7 +41,9 @@ public sealed interface Proof {
             /** The host runs a later boot. */
             NEW_BOOT,
             /** The agent refused or failed the start, and is certain that no process of this run lives or ever will. */
-            START_REFUSED
+            START_REFUSED,
+            /** The lease slot says that the process is dying, and has no write left but retained ones. */
+            RETAINING
         }
     }
 

@@ -72,6 +72,7 @@ public enum Message implements Wording {
     RUNG_NEW_BOOT,
     RUNG_NEW_GENERATION,
     RUNG_SLOT_ENDED,
+    RUNG_SLOT_KILLED,
     RUNG_START_REFUSED,
     RUNG_LOCKED_OUT,
     RUNG_LOCK_OUT_ASKED,

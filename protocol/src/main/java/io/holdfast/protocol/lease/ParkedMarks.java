@@ -24,6 +24,10 @@ public final class ParkedMarks {
 
     /** Whether this entry of a slot is a living run, and the slot has the mark for it. */
     public static boolean marked(SlotVm listed, List<SlotVm> slot) {
+        return has(listed, listed.getRun(), slot);
+    }
+
+    static boolean has(SlotVm listed, long number, List<SlotVm> slot) {
         if (listed.getEnded()) {
             return false;
         }
@@ -32,8 +36,7 @@ public final class ParkedMarks {
             if (!other.getEnded()) {
                 break;
             }
-            if (other.getRun() == Long.MIN_VALUE + listed.getRun()
-                    && other.getVmId().equals(listed.getVmId())) {
+            if (other.getRun() == Long.MIN_VALUE + number && other.getVmId().equals(listed.getVmId())) {
                 return true;
             }
         }

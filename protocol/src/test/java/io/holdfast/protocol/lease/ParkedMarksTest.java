@@ -34,6 +34,18 @@ class ParkedMarksTest {
     }
 
     @Test
+    void theMarksOfAParkedAndOfAKilledRunAreToldApart() {
+        SlotVm living = SlotVm.newBuilder().setVmId("vm1").setRun(4).build();
+        List<SlotVm> parked = List.of(ParkedMarks.of("vm1", 4), living);
+        List<SlotVm> killed = List.of(KilledMarks.of("vm1", 4), living);
+
+        assertThat(HandOverMarks.isMark(killed.getFirst())).isTrue();
+        assertThat(KilledMarks.marked(living, killed)).isTrue();
+        assertThat(KilledMarks.marked(living, parked)).isFalse();
+        assertThat(ParkedMarks.marked(living, killed)).isFalse();
+    }
+
+    @Test
     void theMarkOfARunThatHasDiedSinceIsNoHandOver() {
         SlotVm mark = ParkedMarks.of("vm1", 4);
         SlotVm end = SlotVm.newBuilder().setVmId("vm1").setRun(4).setEnded(true).build();

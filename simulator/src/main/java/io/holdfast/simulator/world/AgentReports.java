@@ -239,7 +239,13 @@ final class AgentReports {
         SimHost host = agent.host;
         List<SlotVm> vms = new ArrayList<>();
         for (SimProcess process : host.processes.values()) {
-            vms.add(new SlotVm(process.vm.id(), process.run, false, false, process.parked && !process.dying));
+            vms.add(new SlotVm(
+                    process.vm.id(),
+                    process.run,
+                    false,
+                    false,
+                    process.parked && !process.dying,
+                    host.keeper.proves(process)));
         }
         for (AgentDisk.Incoming accepted : host.disk.incoming.values()) {
             if (host.process(accepted.vm().id()) == null) {

@@ -18,6 +18,7 @@ final class SecondMachine {
     private final World world;
     private final SimHost host;
     private boolean on = true;
+    private boolean certified = true;
 
     SecondMachine(World world, SimHost host) {
         this.world = world;
@@ -26,6 +27,12 @@ final class SecondMachine {
 
     void off() {
         on = false;
+    }
+
+    /** The managers close its stream, and take no other. */
+    void loseCertificate() {
+        on = false;
+        certified = false;
     }
 
     void dial() {
@@ -64,7 +71,7 @@ final class SecondMachine {
 
     /** Until the host has had its connection back: a manager takes nothing from an older stream. */
     private void report(SimManager manager, Link link, int life, int number) {
-        if (link.life() != life || number > REPORTS) {
+        if (!certified || link.life() != life || number > REPORTS) {
             return;
         }
         Report nothing = new Report(

@@ -453,7 +453,9 @@ public final class SimHost {
         if (on) {
             SecondMachine machine = new SecondMachine(world, this);
             clones.add(machine);
-            machine.dial();
+            if (certified()) {
+                machine.dial();
+            }
         } else if (!clones.isEmpty()) {
             clones.removeFirst().off();
         }
@@ -464,6 +466,8 @@ public final class SimHost {
         certificatesAwaited += on ? 1 : -1;
         if (on) {
             world.managers.forEach(manager -> world.link(this, manager).refuse());
+            // They have a copy of that certificate.
+            clones.forEach(SecondMachine::loseCertificate);
         } else {
             agent.die(true);
         }

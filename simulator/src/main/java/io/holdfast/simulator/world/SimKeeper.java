@@ -95,7 +95,7 @@ public final class SimKeeper extends Actor {
         receive(() -> {
             for (SimProcess process : host.processes()) {
                 process.parking = false;
-                process.askedBeforeKill = false;
+                process.followed = false;
             }
             for (int storage = 0; storage < leases.length; storage++) {
                 outstanding[storage] = false;
@@ -333,6 +333,9 @@ public final class SimKeeper extends Actor {
 
     /** Loss of a lease, the duty to park or kill, and the watchdog. */
     private void evaluate() {
+        for (SimProcess process : host.processes.values()) {
+            process.followed |= process.running && !process.dying && host.agent.grants.cameInThisBoot();
+        }
         boolean feed = true;
         for (SimStorage storage : world.storages) {
             int index = storage.index;
@@ -348,23 +351,21 @@ public final class SimKeeper extends Actor {
         }
     }
 
-    /**
-     * A killed guest lives on until the NFS server has answered its writes. That it has none for an export that retains
-     * none is known only if this keeper has asked before the kill.
-     */
+    /** A killed guest lives on until the NFS server has answered its writes. */
     private boolean onlyDyingGuestsRetain(SimStorage storage) {
         return host.disk.incoming.isEmpty()
                 && host.allOn(storage).stream()
                         .allMatch(process -> process.dying
-                                && (host.retainsWrites(storage.id) || provenQuiet(process, storage))
+                                && (host.retainsWrites(storage.id) || proves(process))
                                 && !process.stuck
                                 && process.running
                                 && !process.vm.sharesDisks()
                                 && !process.vm.hasPassthrough());
     }
 
-    private boolean provenQuiet(SimProcess process, SimStorage storage) {
-        return process.askedBeforeKill && storage.unboundedWrites(host) && process.writesHeld == process.writesRetained;
+    /** It is a dead guest with several datastores, and this keeper knows that only retained writes are left. */
+    boolean proves(SimProcess process) {
+        return process.followed && process.onlyRetains && !process.stuck && process.leased.size() > 1;
     }
 
     private void fence(SimStorage storage) {
@@ -378,8 +379,6 @@ public final class SimKeeper extends Actor {
                 process.parking = true;
                 after(fenceNanos(), () -> park(process));
             } else {
-                process.askedBeforeKill |=
-                        !process.dying && process.leased.stream().anyMatch(host::retainsWrites);
                 kill(process);
             }
         }

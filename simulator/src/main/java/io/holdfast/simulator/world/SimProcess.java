@@ -40,8 +40,10 @@ public final class SimProcess {
 
     /** The lease keeper is about to park it. */
     boolean parking;
-    /** The running lease keeper has asked the kernel for its writes to each export, and then killed it. */
-    boolean askedBeforeKill;
+    /** The running lease keeper has seen it as a living guest, and so can ask for its writes when it is dead. */
+    boolean followed;
+    /** It is a dead guest, and waits only for writes that a later start would lock out. */
+    boolean onlyRetains;
     /** Frozen by the lease keeper. */
     boolean parked;
     /** Writes that the kernel holds until the path is back. Nobody can take them back, and the process can't end. */

@@ -160,6 +160,7 @@ public final class Truth {
     /** It has been killed, and waits for writes that a later start would lock out. */
     void onlyRetains(SimProcess process) {
         if (process.running && !process.vm.sharesDisks() && !process.vm.hasPassthrough()) {
+            process.onlyRetains = true;
             writers.getOrDefault(process.vm.id(), new ArrayList<>()).removeIf(writer -> writer.process == process);
         }
     }

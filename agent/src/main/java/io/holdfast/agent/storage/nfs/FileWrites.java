@@ -81,7 +81,7 @@ public final class FileWrites {
         }
 
         /** Whether a write to this path may wait in the kernel for a server. */
-        boolean waitsForServer(String path) throws IOException {
+        public boolean waitsForServer(String path) throws IOException {
             return !NO_DISK.matcher(path).lookingAt()
                     && holding(path)
                             .filter(mount ->

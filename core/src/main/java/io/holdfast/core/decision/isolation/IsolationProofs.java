@@ -11,6 +11,7 @@ import io.holdfast.core.decision.recovery.FailoverStory;
 import io.holdfast.core.decision.recovery.Gate;
 import io.holdfast.core.decision.recovery.Patience;
 import io.holdfast.core.decision.recovery.Recoveries;
+import io.holdfast.core.decision.recovery.RetainedWrites;
 import io.holdfast.core.decision.recovery.RunEnds;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.health.EndCause;
@@ -252,6 +253,10 @@ public final class IsolationProofs {
                     if (slotVm.ended()) {
                         EndCause cause = slotVm.handedOver() ? EndCause.MIGRATED : EndCause.SELF_FENCED;
                         return turn.ended(placement, cause, Proof.ProcessEnded.How.LEASE_SLOT);
+                    }
+                    // No expiry comes on a datastore that the host still reaches.
+                    if (slotVm.killed() && RetainedWrites.permitted(turn, placement)) {
+                        return turn.ended(placement, EndCause.SELF_FENCED, Proof.ProcessEnded.How.RETAINING);
                     }
                     listedAlive = true;
                 }

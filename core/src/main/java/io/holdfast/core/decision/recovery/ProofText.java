@@ -36,6 +36,7 @@ record ProofText(Message message, List<String> arguments) {
         return switch (ended.how()) {
             case NEW_BOOT -> new ProofText(Message.RUNG_NEW_BOOT, List.of());
             case NEW_GENERATION -> new ProofText(Message.RUNG_NEW_GENERATION, run);
+            case RETAINING -> new ProofText(Message.RUNG_SLOT_KILLED, run);
             case LEASE_SLOT -> new ProofText(Message.RUNG_SLOT_ENDED, run);
             case START_REFUSED -> new ProofText(Message.RUNG_START_REFUSED, run);
             case REPORT -> new ProofText(Message.RUNG_PROCESS_ENDED, run);

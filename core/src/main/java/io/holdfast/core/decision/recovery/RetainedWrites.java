@@ -40,7 +40,15 @@ public final class RetainedWrites {
     private static boolean endsProcess(Proof proof) {
         return proof instanceof Proof.PoweredOff
                 || proof instanceof Proof.OperatorConfirmed
-                || (proof instanceof Proof.ProcessEnded ended && ended.how() != Proof.ProcessEnded.How.NEW_GENERATION);
+                || (proof instanceof Proof.ProcessEnded ended
+                        && ended.how() != Proof.ProcessEnded.How.NEW_GENERATION
+                        && ended.how() != Proof.ProcessEnded.How.RETAINING);
+    }
+
+    /** Whether it is stored that the host of this run may retain some of its writes. */
+    public static boolean permitted(StepDraft turn, Placement run) {
+        return turn.facts().get(run.host()) instanceof HostFacts facts
+                && facts.retention().datastores().stream().anyMatch(id -> run.generationOn(id) != 0);
     }
 
     private static void note(StepDraft turn, HostId host, VmId id, long run) {

@@ -41,6 +41,7 @@ import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.lease.HandOverMarks;
+import io.holdfast.protocol.lease.KilledMarks;
 import io.holdfast.protocol.lease.ParkedMarks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -353,7 +354,8 @@ public final class AgentReports {
                                         vm.getRun(),
                                         vm.getEnded(),
                                         HandOverMarks.marked(vm, seen.getVmsList()),
-                                        ParkedMarks.marked(vm, seen.getVmsList())))
+                                        ParkedMarks.marked(vm, seen.getVmsList()),
+                                        KilledMarks.marked(vm, seen.getVmsList())))
                                 .toList(),
                 seen.getRunsLeftOut());
     }
