@@ -259,6 +259,8 @@ export const en = {
   newVm: {
     button: "New virtual machine",
     create: "Create and start",
+    atOnce: "Do not wait for the copy of its disks",
+    atOnceHint: "They are copied while it runs. Until then it can't migrate live, take snapshots or be backed up.",
     cloneHint:
       "The new one has copies of all disks and new network addresses. This one does not start until they are made.",
     templateHint:

@@ -260,6 +260,8 @@ export const zh: Texts = {
   newVm: {
     button: "新建虚拟机",
     create: "创建并启动",
+    atOnce: "不等待磁盘复制完成",
+    atOnceHint: "磁盘在虚拟机运行时复制。复制完成前，无法实时迁移、创建快照或备份。",
     cloneHint: "新虚拟机拥有全部磁盘的副本和新的网络地址。复制完成前，原虚拟机不会启动。",
     templateHint: "模板包含全部磁盘的副本和各项设置。复制完成前，该虚拟机不会启动。",
     address: "客户机地址",

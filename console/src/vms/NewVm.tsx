@@ -29,6 +29,7 @@ interface Wanted extends Guest {
   folder?: string | null;
   tags?: string[];
   isStarted: boolean;
+  copyWhileRunning?: boolean;
   cpuCores: number;
   memoryGib: number;
   diskGib: number;
@@ -206,6 +207,7 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             memoryBytes: bytesOf(wanted.memoryGib),
             ...(image?.template ? ofTemplate(image) : anew),
             ...(wanted.encrypted ? { encrypted: true } : {}),
+            ...(wanted.copyWhileRunning ? { copyWhileRunning: true } : {}),
             ...guestRequest(wanted),
             ...(wanted.keepTpm ? { tpmState: "copy" as const } : {}),
             ...(wanted.firmwareVolume ? { firmwareVolume: wanted.firmwareVolume } : {}),
@@ -393,6 +395,11 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
           <Form.Item name="isStarted" valuePropName="checked">
             <Checkbox>{words.t("vmPage.startNow")}</Checkbox>
           </Form.Item>
+          {isStarted && chosen && volumeKind(chosen) !== "disc" ? (
+            <Form.Item name="copyWhileRunning" valuePropName="checked" extra={words.t("newVm.atOnceHint")} preserve={false}>
+              <Checkbox>{words.t("newVm.atOnce")}</Checkbox>
+            </Form.Item>
+          ) : null}
           <SubmitOnEnter />
         </Form>
       ) : null}

@@ -28,6 +28,17 @@ export async function templates({ person, manager }) {
   await manager.volumeIsReady("cast-disk0");
   await manager.volumeIsReady("cast-disk1");
 
+  await person.button("templates.deploy", person.row("golden")).click();
+  await person.fill({ "table.name": "swift" });
+  await person.tick("newVm.atOnce", person.dialog());
+  const atOnce = await person.submit("NewVm POST /vms");
+  assert.equal(atOnce.request().postDataJSON().copyWhileRunning, true);
+  await manager.volumeIsReady("swift-disk0");
+  await manager.volumeIsReady("swift-disk1");
+  await manager.until("/vms/swift", (vm) => vm.state === "running");
+  await manager.powerOff("swift");
+  await manager.delete("/vms/swift?disks=true");
+
   await person.rightClick(person.row("golden"), "describe");
   await person.fill({ "templates.version": "2027.01" });
   await person.submit("volumeActions PATCH /volumes/{volume}");

@@ -7765,6 +7765,7 @@ components:
               scsi: {type: boolean, description: 'The disk is on the SCSI controller of a VM with SATA or IDE'}
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}
+        copyWhileRunning: {type: boolean, description: 'It can start at once, and its host copies the template or image while it runs. The copy rests while it is off. Until the copy is over, it can''t migrate live, take snapshots or be backed up'}
         encrypted: {type: boolean, description: 'Its new disks and its firmware volume get a key of their own. Default: as what it is made of'}
         tags: {type: array, items: {type: string}, description: Besides those of its template}
         notes: {type: string, maxLength: 4000}

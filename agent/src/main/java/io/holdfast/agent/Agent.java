@@ -453,6 +453,7 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
                     SEND_VMDK,
                     MEASURE_VMDK,
                     COPY_VOLUME,
+                    FILL_OVERLAY,
                     CONVERT_GUEST -> storage.uploads().begin(command, from);
             case SEND_DISK_STATE, RECEIVE_DISK_STATES -> storage.streams().begin(command, from);
             default -> desk.handle(command, from);

@@ -1,11 +1,13 @@
 package io.holdfast.agent;
 
+import io.holdfast.agent.backup.BlockPulls;
 import io.holdfast.agent.crosscluster.DiskStreams;
 import io.holdfast.agent.datastore.DatastoreCommands;
 import io.holdfast.agent.lease.LeaseAreas;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.libvirt.LibVirtConnection;
 import io.holdfast.agent.libvirt.LibVirtMirrors;
+import io.holdfast.agent.libvirt.Virsh;
 import io.holdfast.agent.link.CommandDesk.Work;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.WelcomeMemory;
@@ -73,7 +75,8 @@ final class StorageWork {
                 Workers.bounded("copy", 2),
                 Workers.bounded("download", 4),
                 Workers.bounded("measure", 2),
-                new VirtV2v(kvm, Workers.bounded("convert", 1)));
+                new VirtV2v(kvm, Workers.bounded("convert", 1)),
+                new BlockPulls(parts, new Virsh(configuration.libvirtUri())));
     }
 
     Uploads uploads() {

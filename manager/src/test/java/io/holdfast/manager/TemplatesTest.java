@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CopyVolume;
+import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuestFacts;
 import io.holdfast.protocol.agent.StartVm;
 import io.holdfast.protocol.agent.UsageSample;
@@ -125,6 +126,7 @@ class TemplatesTest {
                 .contains(
                         get("/volumes/golden").path("file").asText(),
                         get("/volumes/golden-disk1").path("file").asText());
+        assertThat(agents.copies).filteredOn(CopyVolume::getMayShareBlocks).hasSize(2);
         assertThat(agents.copies).anyMatch(copy -> copy.getFirmware().getNewTpm());
         String first = "{'name': 'c', 'disks': [{'datastore': 'shared', 'image': 'golden'}]}";
         assertThat(send(201, "POST", "/vms", first).at("/warnings/0/code").asText())
@@ -143,6 +145,37 @@ class TemplatesTest {
         JsonNode ofOneVolume = send(201, "POST", "/vms", "{'name': 'd', 'template': 'old'}");
         assertThat(ofOneVolume.path("disks")).hasSize(1);
         assertThat(ofOneVolume.path("hardware")).isEqualTo(original.path("hardware"));
+    }
+
+    @Test
+    void aVmRunsWhileItsTemplateIsCopiedAndDeleted() {
+        template("");
+        agents.slow = Command::hasFillOverlay;
+        JsonNode made = send(201, "POST", "/vms", "{'name': 'b', 'template': 'golden', 'copyWhileRunning': true}");
+        assertThat(made.path("warnings").findValuesAsText("code")).doesNotContain("copied-first");
+        start("b");
+        assertThat(agents.replication.guests.getLast().getDisksList())
+                .hasSize(2)
+                .allMatch(Disk::getOverImage);
+        assertThat(get("/volumes/b-disk0").path("stage").asText()).isEqualTo("creating");
+        assertThat(get("/vms/b").toString()).doesNotContain("vm-reads-backup");
+        send(409, "POST", "/vms/b/snapshots", "{'name': 'early'}");
+        send(204, "DELETE", "/volumes/golden", "");
+
+        agents.finishSlowWork();
+        awaitVolumes();
+        assertThat(agents.filled).containsAll(made.path("disks").findValuesAsText("volume"));
+    }
+
+    @Test
+    void aCopyThatNeedsNoOverlayOrCanHaveNoneIsWholeWithoutAStart() {
+        template("");
+        agents.sharesBlocks = true;
+        send(201, "POST", "/vms", "{'name': 'b', 'template': 'golden', 'copyWhileRunning': true}");
+        JsonNode clone = send(201, "POST", "/vms", "{'name': 'c', 'copyOf': 'a', 'copyWhileRunning': true}");
+        assertThat(clone.path("warnings").findValuesAsText("code")).contains("copied-first");
+        awaitVolumes();
+        assertThat(agents.filled).isEmpty();
     }
 
     @Test

@@ -104,6 +104,10 @@ final class TwinAgents implements AutoCloseable {
 
     /** The copies that hosts were asked to make. */
     final List<CopyVolume> copies = new CopyOnWriteArrayList<>();
+    /** The overlays whose images a run has copied. */
+    final List<String> filled = new CopyOnWriteArrayList<>();
+    /** The directories have reflinks. */
+    volatile boolean sharesBlocks;
 
     /** What hosts have done with snapshots, and of how many disks. */
     final List<String> snapshots = new CopyOnWriteArrayList<>();

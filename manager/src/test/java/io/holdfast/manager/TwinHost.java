@@ -340,7 +340,7 @@ final class TwinHost {
         if (world.transfers.takes(id, command, from) || world.streams.takes(id, command, from)) {
             return;
         }
-        if (command.hasCopyVolume()) {
+        if (command.hasCopyVolume() || command.hasFillOverlay()) {
             from.dialled(id, new TwinCall())
                     .onNext(Carried.newBuilder()
                             .setSessionId(command.getOperationId())
@@ -447,10 +447,15 @@ final class TwinHost {
                 world.copies.add(volume);
                 make(volume.getFile(), volume.getSizeBytes(), result);
                 share(volume.getShared(), volume.getFile(), result);
+                if (volume.getMayOverlay() && !world.sharesBlocks) {
+                    result.getDiskContentBuilder().setOtherFile("its image");
+                }
                 if (volume.getRaw() && result.hasDiskContent()) {
                     result.getDiskContentBuilder().setFormat("raw");
                 }
             }
+            case FILL_OVERLAY ->
+                world.filled.add(command.getFillOverlay().getOverlay().getVolume());
             case MIRROR_DISK -> runs.mirror(command.getMirrorDisk(), boot, result);
             case RELEASE_LEASES -> runs.release(command.getReleaseLeases());
             case BACKUP_WORK -> world.repository.answer(id, command.getBackupWork(), result);

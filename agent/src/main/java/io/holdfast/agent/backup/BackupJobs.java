@@ -1,6 +1,7 @@
 package io.holdfast.agent.backup;
 
 import io.holdfast.agent.encryption.Encryption;
+import io.holdfast.agent.libvirt.Virsh;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.FirmwareImage;
 import io.holdfast.agent.state.TpmStore;
@@ -8,6 +9,7 @@ import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.FirmwareVolume;
 import io.holdfast.agent.vm.Hypervisor;
+import io.holdfast.agent.vm.Overlays;
 import io.holdfast.agent.vm.VmCommands;
 import io.holdfast.agent.vm.live.LiveSnapshots;
 import io.holdfast.agent.volume.DiskInspection;
@@ -294,11 +296,7 @@ public final class BackupJobs implements Runnable {
 
     private void makeOverlay(CreateVolume asked, String jobId) throws IOException, InterruptedException {
         volumes.fill(
-                asked.getDatastore(),
-                asked.getFile(),
-                asked.getSizeBytes(),
-                jobId,
-                (draft, _) -> ServedDisks.mark(draft));
+                asked.getDatastore(), asked.getFile(), asked.getSizeBytes(), jobId, (draft, _) -> Overlays.mark(draft));
     }
 
     private void restore(Job job, Restic restic, BackupWork work) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static io.holdfast.agent.xml.Xml.element;
 import io.holdfast.agent.encryption.EncryptedQcow2;
 import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.encryption.VolumeKeys;
+import io.holdfast.agent.libvirt.Virsh;
 import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.replication.blocks.NbdClient;
 import io.holdfast.agent.state.TpmStore;

@@ -1,8 +1,7 @@
 package io.holdfast.agent.backup;
 
+import io.holdfast.agent.libvirt.Virsh;
 import io.holdfast.agent.qemu.Image;
-import io.holdfast.agent.qemu.VmLocks;
-import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.system.Program;
 import io.holdfast.agent.vm.DomainNames;
 import io.holdfast.agent.vm.DomainXml;
@@ -11,7 +10,6 @@ import io.holdfast.agent.vm.LocalRun;
 import io.holdfast.agent.vm.Overlays;
 import io.holdfast.agent.vm.StorageLogin;
 import io.holdfast.agent.vm.VmCommands;
-import io.holdfast.agent.vm.live.Devices;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.RemoteDisk;
@@ -28,12 +26,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,13 +47,8 @@ final class ServedDisks {
     /** QEMU connects to a new server only after a read has failed, and then pauses for up to 16 s between attempts. */
     private static final int TRIES_TO_CONNECT = 6;
 
-    /** An agent of release 0.2 has begun a copy from vSphere slowly. */
-    private static final Pattern SLOWED = Pattern.compile("bandwidth=[1-9]");
-
-    private static final Pattern COPIED = Pattern.compile("cur=(\\d+)\\s+end=(\\d+)");
-
     private final VmCommands.Parts vms;
-    private final Virsh virsh;
+    private final BlockPulls pulls;
     private final Path folders;
     private final Path cache;
     private final Map<String, Copy> copies = new ConcurrentHashMap<>();
@@ -78,7 +70,7 @@ final class ServedDisks {
 
     ServedDisks(VmCommands.Parts vms, Virsh virsh, Path folders, Path cache) {
         this.vms = vms;
-        this.virsh = virsh;
+        pulls = new BlockPulls(vms, virsh);
         this.folders = folders;
         this.cache = cache;
     }
@@ -100,11 +92,7 @@ final class ServedDisks {
                         .setDiskId(asked.getDiskId())
                         .build(),
                 null);
-        mark(draft);
-    }
-
-    static void mark(Image draft) throws IOException, InterruptedException {
-        DiskTools.run(List.of("qemu-img", "rebase", "-u", "-F", "raw", "-b", Overlays.MARK, draft.argument()));
+        Overlays.mark(draft);
     }
 
     /**
@@ -268,14 +256,9 @@ final class ServedDisks {
         }
         server.socket().allow(domain);
         String uuid = DomainXml.uuid(order.getVmId());
-        String file = file(order).toString();
-        String job = virsh.run("blockjob", uuid, file, "--raw");
-        Matcher copied = COPIED.matcher(job);
-        if (copied.find()) {
-            if (order.hasRemote() && SLOWED.matcher(job).find()) {
-                virsh.run("blockjob", uuid, file, "--bandwidth=0");
-            }
-            double share = Double.parseDouble(copied.group(1)) / Math.max(1, Double.parseDouble(copied.group(2)));
+        OptionalDouble copied = pulls.share(order.getVmId(), order.getOverlay());
+        if (copied.isPresent()) {
+            double share = copied.getAsDouble();
             if (share > copy.share) {
                 copy.movedNanos = System.nanoTime();
                 copy.problem = "";
@@ -294,27 +277,16 @@ final class ServedDisks {
                 restart(server, order, copy);
                 server.socket().allow(domain);
             }
-            pull(uuid, file, copy);
-        }
-    }
-
-    /**
-     * One disk of a VM at a time. When a copy ends, libvirt asks QEMU for all its nodes. That question crashes QEMU 7.2
-     * while a second copy has ended and is not yet dismissed.
-     */
-    private void pull(String uuid, String file, Copy copy) throws IOException, InterruptedException {
-        try (VmLocks.Held _ = vms.localRuns().locks().hold(VmLocks.Kind.BLOCK_PULL, uuid)) {
-            if (new DirtyBitmaps(vms.hypervisor(), uuid, "").copiesBack()) {
-                copy.movedNanos = System.nanoTime();
-            } else {
-                virsh.run("blockpull", uuid, file);
+            if (pulls.begin(order.getVmId(), order.getOverlay())) {
                 copy.tries++;
+            } else {
+                copy.movedNanos = System.nanoTime();
             }
         }
     }
 
     private Path file(ServedDisk order) {
-        return Overlays.file(order.getOverlay(), vms.environment().get().datastores());
+        return pulls.file(order.getOverlay());
     }
 
     /** Returns when the overlay needs its backup no more, even after a power cut. */
@@ -329,14 +301,7 @@ final class ServedDisks {
             job.at(copy.share);
             Thread.sleep(POLL_MILLIS);
         }
-        // QEMU removes the mark, but keeps the last of its tables in memory until the guest flushes.
-        String uuid = DomainXml.uuid(asked.getVmId());
-        Devices.DiskNames names = Devices.names(
-                vms.hypervisor().liveXml(uuid),
-                asked.getOverlay(),
-                vms.environment().get());
-        DirtyBitmaps qemu = new DirtyBitmaps(vms.hypervisor(), uuid, "");
-        qemu.flush(qemu.node(names.alias()));
+        pulls.flush(asked.getVmId(), asked.getOverlay());
         requireWhole(job, asked);
     }
 

@@ -19,8 +19,19 @@ public interface VolumeStore {
     /** A draft's name is this, the volume's name, a dash and the operation's id. */
     String DRAFT = ".holdfast-new-";
 
+    /** This and the name of an overlay: the overlay's own link to the image under it. */
+    String BASE = ".holdfast-base-";
+
+    /** The name of that link when no start needs it any more. */
+    String SPENT_BASE = ".holdfast-spent-";
+
     /** Bytes that are read at a time. */
     int PIECE = 256 << 10;
+
+    /** Where the overlay in this file finds its image. */
+    static Path base(Path overlay) {
+        return overlay.resolveSibling(BASE + overlay.getFileName());
+    }
 
     /** Gives the pieces from front to back. Each begins where the last has ended, and is valid until the next call. */
     interface Pieces {

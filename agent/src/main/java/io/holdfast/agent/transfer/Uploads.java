@@ -1,5 +1,6 @@
 package io.holdfast.agent.transfer;
 
+import io.holdfast.agent.backup.BlockPulls;
 import io.holdfast.agent.link.ManagerLink;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.EpochMemory;
@@ -23,6 +24,7 @@ public final class Uploads {
     private final ExecutorService measurers;
 
     private final VirtV2v converter;
+    private final BlockPulls pulls;
     private final Arrivals arrivals;
 
     /**
@@ -38,7 +40,8 @@ public final class Uploads {
             ExecutorService copiers,
             ExecutorService senders,
             ExecutorService measurers,
-            VirtV2v converter) {
+            VirtV2v converter,
+            BlockPulls pulls) {
         this.volumes = volumes;
         this.epochs = epochs;
         this.workers = workers;
@@ -46,6 +49,7 @@ public final class Uploads {
         this.senders = senders;
         this.measurers = measurers;
         this.converter = converter;
+        this.pulls = pulls;
         arrivals = new Arrivals(volumes);
         converter.worker().execute(converter::sweep);
     }
@@ -72,6 +76,15 @@ public final class Uploads {
         }
         if (command.hasMeasureVmdk()) {
             follow(new VmdkMeasurement(command, volumes, from::result), from, measurers);
+            return;
+        }
+        if (command.getCopyVolume().getMayOverlay()) {
+            // It copies no data, and so waits for no copy.
+            follow(new OverlayCreation(command, volumes, from::result), from, workers);
+            return;
+        }
+        if (command.hasFillOverlay()) {
+            follow(new OverlayFill(command, pulls, from::result), from, copiers);
             return;
         }
         if (command.hasCopyVolume()) {

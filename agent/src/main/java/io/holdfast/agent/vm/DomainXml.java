@@ -267,7 +267,7 @@ public final class DomainXml {
                 .add(source.xml().add(Encryption.xml(disk.getVolume())))
                 .add(slot.bus() == DiskBus.VIRTIO_BLK ? io.ofBlock(driver) : driver)
                 .add(
-                        Overlays.backingStore(disk),
+                        Overlays.backingStore(disk, environment.datastores()),
                         slot.xml(disk),
                         io.diskLimits().onlyIf(!lun))
                 .add(SharedDiskXml.mark(disk, slot.target()))

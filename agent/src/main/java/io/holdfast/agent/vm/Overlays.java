@@ -3,6 +3,8 @@ package io.holdfast.agent.vm;
 import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.qemu.Image;
+import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
@@ -11,14 +13,16 @@ import io.holdfast.protocol.agent.StartVm;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
 /**
- * QCOW2 disks that still read from a backup what they lack. Without the backup, a guest would read zeros there. So such
- * a file bears a mark, which QEMU itself removes when it has copied the last block.
+ * QCOW2 disks that still read from a backup or an image what they lack. Without it, a guest would read zeros there. So
+ * such a file bears a mark, which QEMU itself removes when it has copied the last block.
  */
 public final class Overlays {
     /** Stands where a QCOW2 header names its backing file. There is no such file, so other tools refuse the disk. */
@@ -53,10 +57,30 @@ public final class Overlays {
         return DiskWork.image(disk, datastores).withoutBacking();
     }
 
-    static Xml backingStore(Disk disk) {
+    /** Makes an overlay of an empty QCOW2. */
+    public static void mark(Image draft) throws IOException, InterruptedException {
+        DiskTools.run(List.of("qemu-img", "rebase", "-u", "-F", "raw", "-b", MARK, draft.argument()));
+    }
+
+    static Xml backingStore(Disk disk, Map<String, Datastore> datastores) {
         Xml none = element("backingStore");
         if (disk.getFormat() != DiskFormat.DISK_OVERLAY) {
             return none;
+        }
+        if (disk.getOverImage()) {
+            Path file = file(disk, datastores);
+            if (!needsImage(file)) {
+                return none;
+            }
+            Xml keepOwner = element("seclabel").with("model", "dac").with("relabel", "no");
+            return element("backingStore")
+                    .with("type", "file")
+                    .add(
+                            element("format").with("type", "qcow2"),
+                            element("source")
+                                    .with("file", VolumeStore.base(file))
+                                    .add(keepOwner),
+                            none);
         }
         Xml server = element("host").with("transport", "unix").with("socket", socket(key(disk)));
         return element("backingStore")
@@ -65,6 +89,18 @@ public final class Overlays {
                         element("format").with("type", "raw"),
                         element("source").with("protocol", "nbd").add(server),
                         none);
+    }
+
+    /**
+     * An overlay gives up its image only when it is whole on the disk, and the manager hears of that later. With a
+     * mark, a missing image fails the start.
+     */
+    private static boolean needsImage(Path file) {
+        try {
+            return !Files.notExists(VolumeStore.base(file)) || marked(file);
+        } catch (IOException unreadable) {
+            return true;
+        }
     }
 
     /** Whether this QCOW2 file bears the mark. */

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps a copy out of the last 5 % of its datastore. On a full datastore every guest that writes is paused. */
-final class SpaceGuard {
+public final class SpaceGuard {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
     private static final int KEPT_SHARE = 20;
     /** The manager knows the first words: it repeats such a copy only when there is more room. */
@@ -36,6 +36,10 @@ final class SpaceGuard {
     private long allowed;
     /** What was allowed since the room was last known. */
     private long unseen;
+
+    public SpaceGuard(Datastore datastore) throws IOException {
+        this(Drivers.of(datastore).volumes()::usage, datastore);
+    }
 
     SpaceGuard(Gauge gauge, Datastore datastore) {
         this.gauge = gauge;
@@ -64,7 +68,7 @@ final class SpaceGuard {
     }
 
     /** Throws unless so many bytes fit. */
-    void require(long bytes) throws IOException {
+    public void require(long bytes) throws IOException {
         OptionalLong spare = read();
         if (bytes > spare.orElse(MOST_UNSEEN_BYTES)) {
             throw new IOException(spare.isPresent() ? NO_ROOM : UNKNOWN_ROOM);

@@ -147,7 +147,7 @@ public final class TemplateCommands implements Runnable {
         state.put(body);
         body.encrypted(encryption.given());
         guest.put(root, session, body);
-        return then.follow(session, session.api().post("/vms", body.json()));
+        return then.create(session, body);
     }
 
     @Command(name = "show", description = "One template with its version, notes and tags")

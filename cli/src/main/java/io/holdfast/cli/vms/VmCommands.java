@@ -149,7 +149,7 @@ public final class VmCommands implements Runnable {
         state.put(body);
         body.encrypted(encryption.given());
         guest.put(root, session, body);
-        return then.follow(session, session.api().post("/vms", body.json()));
+        return then.create(session, body);
     }
 
     @Command(name = "systems", description = "Operating systems for vm create --os, with the hardware of each")
@@ -181,7 +181,7 @@ public final class VmCommands implements Runnable {
         }
         Session session = root.session();
         guest.put(root, session, body);
-        return then.follow(session, session.api().post("/vms", body.json()));
+        return then.create(session, body);
     }
 
     @Command(name = "template", hidden = true, description = "The same as template create")

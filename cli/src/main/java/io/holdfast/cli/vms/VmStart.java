@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
+import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Session;
@@ -17,8 +18,13 @@ import picocli.CommandLine.Option;
 public final class VmStart {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    @Option(names = "--start", description = "Start it at once, and wait until it runs")
+    @Option(names = "--start", description = "Start it when its disks are ready, and wait until it runs")
     boolean start;
+
+    @Option(
+            names = "--start-at-once",
+            description = "Start it in seconds, and copy its template or image while it runs")
+    boolean atOnce;
 
     @Option(
             names = "--on",
@@ -31,6 +37,14 @@ public final class VmStart {
         return hosts != null;
     }
 
+    /** Makes the VM, and does the rest. */
+    public int create(Session session, Api.NewVm body) {
+        return follow(
+                session,
+                session.api()
+                        .post("/vms", body.copyWhileRunning(Given.flag(atOnce)).json()));
+    }
+
     /** @param created the VM as the API has answered */
     public int follow(Session session, String created) {
         Api.Vm vm = Json.parse(created, Api.Vm::new);
@@ -41,7 +55,7 @@ public final class VmStart {
             hosts.forEach(host -> rule.withArray("hosts").addObject().put("host", host));
             session.api().putNew(ApiClient.path("clusters", vm.cluster().id(), "rules", name + "-hosts"), rule);
         }
-        if (!start) {
+        if (!start && !atOnce) {
             return session.done(created, "vm.created", name);
         }
         String path = ApiClient.path("vms", vm.id());
@@ -59,7 +73,7 @@ public final class VmStart {
                     .arguments()
                     .getFirst();
             String made = VolumeProgress.follow(session, volume, volume);
-            if (!VolumeProgress.made(made)) {
+            if (!VolumeProgress.usable(made)) {
                 return VolumeProgress.end(session, made, volume);
             }
             answer = await(session, name, path, Waiting.atMost(LIMIT).afterPause());

@@ -179,6 +179,12 @@ public record Volume(
          * @param order the id of the import, which knows where that disk lies
          */
         record RemoteOverlay(String order, boolean open) implements Source {}
+
+        /**
+         * The same over a template or an image in the same directory. Once it is open, it has a link of its own to that
+         * file, so the image may be moved or deleted.
+         */
+        record ImageOverlay(Copy copy, boolean open) implements Source {}
     }
 
     /** How far it is. */
@@ -202,6 +208,9 @@ public record Volume(
         if (source instanceof Source.Firmware firmware) {
             return firmware.copy();
         }
+        if (source instanceof Source.ImageOverlay overlay && !overlay.open()) {
+            return overlay.copy();
+        }
         return source instanceof Source.Copy copy ? copy : null;
     }
 
@@ -216,12 +225,15 @@ public record Volume(
     /** One VM may write to it although it is not whole. */
     public boolean readsBackup() {
         return (source instanceof Source.Overlay overlay && overlay.open())
-                || (source instanceof Source.RemoteOverlay remote && remote.open());
+                || (source instanceof Source.RemoteOverlay remote && remote.open())
+                || (source instanceof Source.ImageOverlay image && image.open());
     }
 
-    /** The QEMU of its VM makes it, of a backup or of a disk in vSphere. */
+    /** The QEMU of its VM makes it, of a backup, of a disk in vSphere, or of an image. */
     public boolean overlay() {
-        return source instanceof Source.Overlay || source instanceof Source.RemoteOverlay;
+        return source instanceof Source.Overlay
+                || source instanceof Source.RemoteOverlay
+                || source instanceof Source.ImageOverlay;
     }
 
     /** This overlay with its empty file made. */
@@ -229,6 +241,7 @@ public record Volume(
         return switch (source) {
             case Source.Overlay overlay -> madeOf(new Source.Overlay(overlay.restore(), true));
             case Source.RemoteOverlay remote -> madeOf(new Source.RemoteOverlay(remote.order(), true));
+            case Source.ImageOverlay image -> madeOf(new Source.ImageOverlay(image.copy(), true));
             case null, default -> this;
         };
     }

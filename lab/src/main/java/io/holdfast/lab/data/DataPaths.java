@@ -320,12 +320,13 @@ final class DataPaths {
                 .toList();
         Cost cost = sharingBlocks(() -> {
             lab.run(names.stream()
-                            .map(name -> "holdfast template deploy model " + name + " --start & jobs+=($!); ")
+                            .map(name -> "holdfast template deploy model " + name + " --start-at-once & jobs+=($!); ")
                             .collect(Collectors.joining())
                     + "for job in ${jobs[@]}; do wait $job; done");
             names.forEach(name -> lab.cluster().awaitState(name, "running"));
         });
         lab.run("holdfast template delete model");
+        awaitVolumes();
         for (String name : names) {
             lab.cluster().stop(name);
         }

@@ -171,8 +171,14 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
     @Override
     public void delete(String name) throws IOException, InterruptedException {
         driver().content(name, false, "");
+        deleteBase(name);
         Files.delete(directory.resolve(name));
         sync();
+    }
+
+    private void deleteBase(String name) throws IOException {
+        Files.deleteIfExists(directory.resolve(BASE + name));
+        Files.deleteIfExists(directory.resolve(SPENT_BASE + name));
     }
 
     /** The file loses its name first, so that nobody takes what is left of it for a disk. */
@@ -182,6 +188,7 @@ record DirectoryVolumes(Path directory) implements VolumeStore {
         discardAll(name);
         if (has(name)) {
             driver().content(name, false, "");
+            deleteBase(name);
             Files.move(directory.resolve(name), doomed, StandardCopyOption.ATOMIC_MOVE);
         }
         // Under another name, the same data belong to somebody else.

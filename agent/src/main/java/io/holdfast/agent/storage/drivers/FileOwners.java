@@ -5,12 +5,15 @@ import static io.holdfast.agent.xml.Xml.element;
 import io.holdfast.agent.storage.QemuUser;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.StorageDriver;
+import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.storage.WriterGroup;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.StartVm;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +65,12 @@ public final class FileOwners {
     public void handOver(Predicate<Disk> isFirmware) throws IOException {
         for (Disk disk : volumes) {
             StorageDriver driver = driver(disk);
+            if (disk.getOverImage()) {
+                Path base = VolumeStore.base(driver.file(disk, datastores.values()));
+                if (Files.exists(base)) {
+                    QemuUser.give(base);
+                }
+            }
             if (lockedOut.contains(disk)) {
                 // QEMU must not read a firmware volume, which holds the secrets of a TPM.
                 (isFirmware.test(disk) ? WriterGroup.draw() : group).take(driver.file(disk, datastores.values()));

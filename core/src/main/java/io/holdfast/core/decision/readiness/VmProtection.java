@@ -62,7 +62,8 @@ final class VmProtection {
                     Finding.VM_NOT_AT_HOME, why.reason().message().asArgument(why.arguments()));
         }
         Volume overlay = UnfinishedDisks.overlay(turn, unfinished, vm.disks());
-        return overlay == null
+        // An image lies on the same datastore, so every host that can start the VM reads it.
+        return overlay == null || overlay.source() instanceof Volume.Source.ImageOverlay
                 ? on(turn, vm, host, failures)
                 : Protection.missing(Finding.VM_READS_BACKUP, overlay.name());
     }

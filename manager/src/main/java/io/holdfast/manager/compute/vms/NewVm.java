@@ -34,6 +34,7 @@ import io.holdfast.manager.frame.view.Sharing;
 import io.holdfast.manager.frame.view.TuningFields;
 import io.holdfast.manager.frame.view.VmSettings;
 import io.holdfast.manager.security.keys.KeyProblem;
+import io.holdfast.manager.storage.volumes.ImageOverlays;
 import io.holdfast.manager.storage.volumes.SnapshotWorks;
 import io.holdfast.manager.storage.volumes.VolumeNames;
 import io.holdfast.manager.storage.volumes.VolumeWorks;
@@ -100,6 +101,12 @@ public final class NewVm {
                 .build();
         if (encrypted(fields)) {
             useKey(KeyId.PREVIEW);
+        }
+        if (fields.flag("copyWhileRunning", false)) {
+            copies.replaceAll(volume -> ImageOverlays.ifPossible(state, volume));
+            if (copies.stream().anyMatch(volume -> ImageOverlays.copiedFirst(state, volume))) {
+                doubts.add(VmText.COPIED_FIRST.of(name));
+            }
         }
     }
 

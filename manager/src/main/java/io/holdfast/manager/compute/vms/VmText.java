@@ -15,6 +15,7 @@ public enum VmText implements Catalogue {
     TEMPLATE_DEPRECATED,
     NO_MIGRATION,
     NEW_SEED,
+    COPIED_FIRST,
     USER_DATA_KIND,
     USER_DATA_DEEP,
     USER_DATA_YAML

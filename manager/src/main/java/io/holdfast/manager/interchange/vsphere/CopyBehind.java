@@ -10,7 +10,7 @@ import io.holdfast.manager.frame.problem.Words;
 import io.holdfast.manager.frame.store.StorageException;
 import io.holdfast.manager.frame.tasks.Progress;
 import io.holdfast.manager.frame.tasks.TaskText;
-import io.holdfast.manager.protection.backups.OverlayRuns;
+import io.holdfast.manager.storage.volumes.OverlayWriter;
 import io.holdfast.manager.storage.volumes.VolumeMaker;
 import java.time.Duration;
 import java.util.HashMap;
@@ -151,7 +151,7 @@ final class CopyBehind {
         }
         for (Volume volume : volumes) {
             State state = loop.state();
-            if (volume.overlay() && OverlayRuns.writer(state, volume) instanceof OverlayRuns.Writer writer) {
+            if (volume.overlay() && OverlayWriter.of(state, volume) instanceof OverlayWriter writer) {
                 List<Object> news = List.of(original, refused == null, writer.run());
                 if (!news.equals(told.get(volume.id())) && parts.remotes().renew(state, volume)) {
                     told.put(volume.id(), news);

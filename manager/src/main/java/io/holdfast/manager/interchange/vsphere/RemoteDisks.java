@@ -12,6 +12,7 @@ import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.protection.backups.HostJobs;
 import io.holdfast.manager.protection.backups.OverlayRuns;
+import io.holdfast.manager.storage.volumes.OverlayWriter;
 import io.holdfast.manager.storage.volumes.VolumeMaker;
 import io.holdfast.manager.storage.volumes.VolumeRoutes;
 import io.holdfast.protocol.agent.BackupWork;
@@ -138,7 +139,7 @@ public final class RemoteDisks implements VolumeMaker.RemoteOverlays {
 
     /** Tells the host on which the VM runs the present login. False: none has heard it. */
     boolean renew(State state, Volume volume) throws InterruptedException {
-        if (!(OverlayRuns.writer(state, volume) instanceof OverlayRuns.Writer writer)
+        if (!(OverlayWriter.of(state, volume) instanceof OverlayWriter writer)
                 || !(records.remote(volume) instanceof RemoteDisk remote)) {
             return false;
         }

@@ -1,19 +1,14 @@
 package io.holdfast.manager.protection.backups;
 
 import io.holdfast.core.State;
-import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
-import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
-import io.holdfast.core.inventory.Vm;
-import io.holdfast.core.placement.Placement;
 import io.holdfast.core.volumes.Volume;
-import io.holdfast.core.volumes.VolumeIdentity;
-import io.holdfast.manager.frame.link.AgentCommands;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.store.SecretBox;
 import io.holdfast.manager.frame.store.StorageException;
 import io.holdfast.manager.frame.work.Workers;
+import io.holdfast.manager.storage.volumes.OverlayWriter;
 import io.holdfast.protocol.agent.BackupProgress;
 import io.holdfast.protocol.agent.BackupWork;
 import io.holdfast.protocol.agent.DiskFormat;
@@ -30,26 +25,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The runs of VMs that have started at once from a backup or from vSphere, and still need that source.
+ * The runs of VMs that have started at once from a backup, from vSphere or from an image, and still need that source.
  *
  * @param remotes where the disk under an overlay lies in vSphere; null: that can't be told
  */
 public record OverlayRuns(BackupRecords records, SecretBox box, Function<Volume, @Nullable RemoteDisk> remotes) {
     private static final Logger LOG = LoggerFactory.getLogger(OverlayRuns.class);
 
-    /** A run that has an overlay as its disk. */
-    public record Writer(Host host, long run, ServedDisk disk) {}
-
-    /** Tells each start, also that of a failover, which backups lie under its disks. Never throws. */
+    /** Tells each start, also that of a failover, what lies under its disks. Never throws. */
     public void complete(State state, StartVm.Builder start) {
         for (Volume volume : state.volumes().values()) {
             if (!volume.overlay()) {
                 continue;
             }
             for (var disk : start.getDisksBuilderList()) {
-                if (is(state, volume, new DatastoreId(disk.getDatastoreId()), disk.getVolume())) {
+                if (OverlayWriter.is(state, volume, new DatastoreId(disk.getDatastoreId()), disk.getVolume())) {
                     disk.setFormat(DiskFormat.DISK_OVERLAY);
-                    start.addServed(served(volume).setVmId(start.getVmId()).setOverlay(disk));
+                    if (volume.source() instanceof Volume.Source.ImageOverlay) {
+                        disk.setOverImage(true);
+                    } else {
+                        start.addServed(served(volume).setVmId(start.getVmId()).setOverlay(disk));
+                    }
                 }
             }
         }
@@ -83,12 +79,12 @@ public record OverlayRuns(BackupRecords records, SecretBox box, Function<Volume,
             throws IOException, InterruptedException {
         while (true) {
             State state = now.get();
-            Writer writer = writer(state, volume);
+            OverlayWriter writer = OverlayWriter.of(state, volume);
             try {
                 if (writer != null) {
                     hosts.run(state, writer.host(), BackupWork.newBuilder().setAwaitCopy(writer.disk()), progress -> {
                         percent.accept(progress.getPercent());
-                        if (!writer.equals(writer(now.get(), volume))) {
+                        if (!writer.equals(OverlayWriter.of(now.get(), volume))) {
                             throw BackupText.RUN_ENDED.failure();
                         }
                     });
@@ -96,46 +92,11 @@ public record OverlayRuns(BackupRecords records, SecretBox box, Function<Volume,
                 }
             } catch (IOException failure) {
                 // The VM's next run goes on with the copy, so the end of a run is no failure.
-                if (Objects.equals(writer, writer(now.get(), volume))) {
+                if (Objects.equals(writer, OverlayWriter.of(now.get(), volume))) {
                     throw failure;
                 }
             }
             workers.sleep(RestoreSteps.LOOK_MILLIS);
         }
-    }
-
-    /** Null: no run has the volume now, or it is being started or recovered. */
-    public static @Nullable Writer writer(State state, Volume volume) {
-        for (Vm vm : state.vms().values()) {
-            for (Disk disk : vm.disks()) {
-                if (is(state, volume, disk.datastore(), disk.volume())) {
-                    return writer(state, vm, disk);
-                }
-            }
-        }
-        return null;
-    }
-
-    private static @Nullable Writer writer(State state, Vm vm, Disk disk) {
-        Placement placement = state.placements().get(vm.id());
-        if (placement == null || !placement.live() || state.recoveries().containsKey(vm.id())) {
-            return null;
-        }
-        Host host = state.hosts().get(placement.host());
-        ServedDisk served = ServedDisk.newBuilder()
-                .setVmId(vm.id().value())
-                .setOverlay(AgentCommands.disk(disk))
-                .build();
-        return host == null ? null : new Writer(host, placement.run(), served);
-    }
-
-    /** By identity, as the core compares them. */
-    private static boolean is(State state, Volume volume, DatastoreId id, String file) {
-        Datastore own = state.datastores().get(volume.datastore());
-        Datastore other = state.datastores().get(id);
-        return own != null
-                && other != null
-                && Objects.equals(
-                        VolumeIdentity.of(own.location(), volume.file()), VolumeIdentity.of(other.location(), file));
     }
 }

@@ -15,6 +15,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
+import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.frame.commit.Commits;
@@ -305,6 +306,8 @@ public final class VolumeMaker {
                     restorer.restore(loop.state(), volume, restore, percent -> work.percent = percent);
                 case Volume.Source.Overlay overlay -> copiedBack(loop, volume, overlay, work);
                 case Volume.Source.RemoteOverlay remote -> copiedOver(loop, volume, remote, work);
+                case Volume.Source.ImageOverlay overlay ->
+                    new ImageOverlays(sessions, workers).make(loop, volume, overlay, percent -> work.percent = percent);
                 case Volume.Source.Zeros _ -> zeroed(loop, volume);
                 case Volume.Source.Download download -> downloaded(loop.state(), volume, download, work);
             };
@@ -387,7 +390,7 @@ public final class VolumeMaker {
         } else if (MoveTargets.history(state, volume) instanceof SnapshotHistory history) {
             asked.setHistory(history);
         } else {
-            asked.setSourceVolume(copy.volume()).setMayShareBlocks(!volume.image() && isImage(state, copy));
+            asked.setSourceVolume(copy.volume()).setMayShareBlocks(isImage(state, copy) && !isImage(state, volume));
         }
         boolean originalGoes = volume.source() instanceof Volume.Source.Relocation
                 || (volume.encrypted() && copy.keyId().isEmpty())
@@ -401,11 +404,16 @@ public final class VolumeMaker {
         return copied(state, volume, copy.datastore(), asked, work);
     }
 
-    private static boolean isImage(State state, Volume.Source.Copy source) {
-        return state.volumes().values().stream()
-                .anyMatch(volume -> volume.image()
-                        && volume.datastore().equals(source.datastore())
-                        && volume.file().equals(source.volume()));
+    static boolean isImage(State state, Volume.Source.Copy source) {
+        return state.volumes().values().stream().anyMatch(volume -> volume.is(source) && isImage(state, volume));
+    }
+
+    /** It never changes. So it is with the further disks of a template. */
+    private static boolean isImage(State state, Volume volume) {
+        return volume.image()
+                || state.volumes().values().stream()
+                        .anyMatch(first -> first.template() instanceof Template template
+                                && template.otherDisks().contains(volume.id()));
     }
 
     private Request.FinishVolume firmware(State state, Volume volume, Volume.Source.Firmware firmware, Work work)

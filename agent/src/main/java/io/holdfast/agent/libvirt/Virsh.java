@@ -1,15 +1,15 @@
-package io.holdfast.agent.backup;
+package io.holdfast.agent.libvirt;
 
 import io.holdfast.agent.storage.DiskTools;
 import java.io.IOException;
 import java.util.stream.Stream;
 
-/** Libvirt's command line, for the jobs that only backups need. */
-record Virsh(String uri) {
+/** Libvirt's command line, for the jobs that only backups and overlays need. */
+public record Virsh(String uri) {
     private static final int LIMIT_SECONDS = 30;
 
     /** Gives what virsh prints, and throws its complaint. */
-    String run(String... arguments) throws IOException, InterruptedException {
+    public String run(String... arguments) throws IOException, InterruptedException {
         try {
             return DiskTools.run(
                     Stream.concat(Stream.of("virsh", "-c", uri), Stream.of(arguments))
