@@ -472,6 +472,16 @@ class SparedGuestsTest {
                         + "host-enrolled@414718+51611:0.0,power-cut@683008+118000:2.0");
     }
 
+    @Test
+    void aLockedOutHostIsLetInOnlyAfterItsLastWrites() {
+        harmless(940002867, "662399/host-updated@44867+0:0.0,arbiter-down@46505+38995:0.1,host-frozen@247509+9710:2.0");
+    }
+
+    @Test
+    void aHostThatIsLockedOutBeforeItsFirstRenewalIsLetIn() {
+        harmless(940004162, "618639/host-cloned@282860+90000:2.1,host-reset@311539+0:2.1");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

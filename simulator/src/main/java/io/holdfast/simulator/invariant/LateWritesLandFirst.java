@@ -30,6 +30,9 @@ public final class LateWritesLandFirst implements Invariant {
 
     private final Map<VmId, List<Held>> held = new HashMap<>();
 
+    /** Those that were sent while the storage refused their host. They land only if it is let in meanwhile. */
+    private final List<Held> refused = new ArrayList<>();
+
     private List<Held> heldOf(World world, SimProcess process) {
         List<Held> writes = held.computeIfAbsent(process.vm.id(), _ -> new ArrayList<>());
         writes.removeIf(write -> write.untilNanos() <= world.now()
@@ -60,14 +63,12 @@ public final class LateWritesLandFirst implements Invariant {
     @Override
     public void parked(World world, SimProcess process, SimHost host) {
         for (DatastoreId id : process.writable()) {
-            // The storage has dropped what it held of this host, and takes nothing more.
-            if (world.start.datastores().get(id) instanceof Datastore datastore
-                    && !world.storage(id).drainedSince(host.index, world.now())) {
+            if (world.start.datastores().get(id) instanceof Datastore datastore) {
                 boolean stoppable = process.hasGuest()
                         && process.vm.disks().stream()
                                 .noneMatch(disk ->
                                         disk.shared() && disk.datastore().equals(id));
-                heldOf(world, process)
+                (world.storage(id).refuses(host.index) ? refused : heldOf(world, process))
                         .add(new Held(
                                 process,
                                 host.retainsWrites(id),
@@ -76,6 +77,17 @@ public final class LateWritesLandFirst implements Invariant {
                                 stoppable,
                                 world.now(),
                                 world.now() + 1_000_000L * datastore.inFlightMillis()));
+            }
+        }
+    }
+
+    @Override
+    public void admitted(World world, SimHost host, DatastoreId datastore) {
+        refused.removeIf(write -> write.untilNanos() <= world.now());
+        for (Held write : refused) {
+            if (write.sender() == host && write.datastore().equals(datastore)) {
+                throw violated(host.id + " is let in on " + datastore + ", while writes of "
+                        + write.process().vm.id() + " may still arrive");
             }
         }
     }

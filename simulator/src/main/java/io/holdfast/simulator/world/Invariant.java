@@ -42,6 +42,9 @@ public interface Invariant {
     /** A parked run is about to go on. */
     default void woken(World world, SimProcess process, SimHost host) {}
 
+    /** A storage that has refused a host takes its writes again. */
+    default void admitted(World world, SimHost host, DatastoreId datastore) {}
+
     /** A start has the storage refuse another client of its shared disk. */
     default void takenOver(World world, SimProcess starting, SimProcess client) {}
 

@@ -48,7 +48,10 @@ public final class StorageControl {
     }
 
     private void deliver(SimManager manager, SimStorage storage, Command.ToStorage command) {
-        world.at(world.now() + delay(storage), () -> carryOut(manager, storage, command));
+        // The agent registers with a SAN again only when the writes of its former generation have ended.
+        long waits =
+                command instanceof Command.LetIn ? MILLI * command.datastore().inFlightMillis() : 0;
+        world.at(world.now() + waits + delay(storage), () -> carryOut(manager, storage, command));
     }
 
     private long delay(SimStorage storage) {
@@ -67,6 +70,7 @@ public final class StorageControl {
         if (obeyed && out) {
             world.truth.lockedOut(host, OVER);
         } else if (obeyed) {
+            world.truth.admitted(host, storage.id);
             world.truth.letIn(host);
         }
         boolean drained = obeyed && storage.drainedBy(host.index, command.operation());

@@ -147,6 +147,10 @@ public final class Truth {
         }
     }
 
+    void admitted(SimHost host, DatastoreId datastore) {
+        invariants.forEach(invariant -> invariant.admitted(world, host, datastore));
+    }
+
     /** Frozen: no writer any more, unless the kernel still holds a write of it. */
     void parked(SimProcess process, SimHost host) {
         invariants.forEach(invariant -> invariant.parked(world, process, host));

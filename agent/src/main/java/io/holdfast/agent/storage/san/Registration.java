@@ -45,6 +45,8 @@ final class Registration {
     private boolean doubt = true;
     /** The generation in which every path has been registered, since keys of a former boot may belong to none. */
     private long registeredIn;
+    /** The generation in which it has waited for the writes of all former ones. */
+    private long settledIn;
     /** So many standby paths are known to be registered. */
     private int standbyKnown;
 
@@ -54,7 +56,7 @@ final class Registration {
 
     /** Takes the next step. @throws IOException the host can't be locked out, or has a path that may not write */
     void tend(Lease lease, List<? extends Nexus> all) throws IOException {
-        settle();
+        settle(lease);
         List<Nexus> writing = new ArrayList<>();
         List<Nexus> answering = new ArrayList<>();
         int standby = 0;
@@ -85,6 +87,11 @@ final class Registration {
         Nexus.Keys keys = lun.keys();
         boolean durable = Nexus.any(answering, Nexus::abilities).durable();
         long key = Reservation.key(lease.slot());
+        if (!keys.keys().contains(key) && last.given() && !bound && settledIn != lease.generation()) {
+            // The array has refused the last writes of its guests. One that a switch still holds would pass now.
+            doubt = true;
+            throw new IOException("it was locked out, and registers again when its writes in flight have ended");
+        }
         boolean anew = !keys.keys().contains(key) || (!bound && registeredIn != lease.generation());
         if (anew || refused || standby > standbyKnown) {
             if (bound) {
@@ -168,9 +175,10 @@ final class Registration {
         doubt = false;
     }
 
-    private void settle() throws IOException {
+    private void settle(Lease lease) throws IOException {
         if (doubt) {
             inFlight.await();
+            settledIn = lease.generation();
             doubt = false;
         }
     }

@@ -104,6 +104,18 @@ class ReservationTest {
     }
 
     @Test
+    void aWriteThatWasSentUnderTheLockOutArrivesBeforeTheHostRegistersAgain() throws IOException {
+        lockOut(1);
+        List<Boolean> accepted = new ArrayList<>();
+        array.inFlight.add(() -> accepted.add(victim.writes()));
+        victim.generation++;
+        victim.settle();
+        array.land();
+        assertThat(accepted).containsExactly(false);
+        assertThat(victim.whole()).isTrue();
+    }
+
+    @Test
     void theAbortOfAHostThatDidNotHoldTheReservationIsNotBelieved() throws IOException {
         assertThat(new Reservation(victim.paths).lockOut(victim.slot, other.slot, 1))
                 .isFalse();

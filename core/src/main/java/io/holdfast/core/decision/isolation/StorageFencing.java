@@ -72,7 +72,9 @@ public final class StorageFencing {
             return; // It has never reported, so nothing was ever started there.
         }
         LeaseStatus own = turn.health(host).lease(datastore);
-        long generation = Math.max(own == null ? 0 : own.generation(), leases.generation(datastore));
+        // A generation without a first renewal has no run. It is never lost, so no later one would let the host in.
+        long used = own == null ? 0 : own.generation() - (own.ageMillis() < 0 ? 1 : 0);
+        long generation = Math.max(used, leases.generation(datastore));
         // The boot of the runs counts: after a restore, the facts may still name an older one than the adopted runs.
         String boot = facts.bootId();
         for (VmId vm : turn.liveOn(host)) {
