@@ -9,10 +9,13 @@ import { Listing, useText } from "./Listing";
 type Disk = { repository: string; backup: string; disk: string };
 type Props = { repository: string; backup: Schemas["VmBackup"]; subject: string };
 
+/** The disks that may leave a backup without their VM. That of cloud-init holds its secrets. */
+export const singleDisks = (backup: Schemas["VmBackup"]) => backup.disks.map(({ id }) => id).filter((id) => id !== "seed");
+
 /** A button that opens a disk of a backup, and then shows its files. */
 export function BackupFiles({ repository, backup, subject }: Props) {
   const [opened, setOpened] = useState<{ disk: Disk; job: string }>();
-  const disks = backup.disks.map((disk) => disk.id);
+  const disks = singleDisks(backup);
   return (
     <>
       <Action<{ disk: string }>

@@ -10,7 +10,7 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import { useDirectories } from "../storage/volumes";
 import { Action, type Field } from "./Action";
-import { BackupFiles } from "./BackupFiles";
+import { BackupFiles, singleDisks } from "./BackupFiles";
 import { Listing, useText, useTime } from "./Listing";
 
 type Backup = Schemas["VmBackup"];
@@ -121,7 +121,7 @@ function BackupActions({ repository, backup, onJob }: { repository: string; back
         }}
         fields={[
           { name: "name" },
-          { name: "disk", kind: backup.disks.map((disk) => disk.id) },
+          { name: "disk", kind: singleDisks(backup) },
           { name: "datastore", kind: [...new Set(datastores)] },
           { name: "network", kind: networks },
           { name: "disconnected", kind: "flag" },

@@ -169,7 +169,9 @@ function useColumns(withDatastore: boolean): Column<Volume>[] {
             icon={<DownloadOutlined />}
             href={`${apiBase}/volumes/${volume.id}/content`}
             download
-            disabled={volume.stage !== "ready" || (!volume.image && volume.vms.some((vm) => placed.has(vm.id)))}
+            disabled={
+              volume.stage !== "ready" || volume.secret || (!volume.image && volume.vms.some((vm) => placed.has(vm.id)))
+            }
             aria-label={words.t("download", { name: nameOf(volume) })}
           />
         </Allowed>

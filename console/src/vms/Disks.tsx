@@ -144,7 +144,7 @@ function AddDisk({ vm, ...props }: { vm: VmDetail } & DialogProps<VmDetail>) {
   const [chosenId, setChosenId] = useState<string>();
   const volumes = useUnusedVolumes(!isNew);
   const unused = (volumes.data ?? []).filter(
-    (volume) => !isShared(volume) && stores?.some(({ id }) => id === volume.datastore.id),
+    (volume) => !isShared(volume) && !volume.secret && stores?.some(({ id }) => id === volume.datastore.id),
   );
   const oldCopy = isNew ? undefined : unused.find(({ id, replaced }) => id === chosenId && replaced);
   const isAgreed = async (_: unknown, isTicked?: boolean) => {

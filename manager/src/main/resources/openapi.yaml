@@ -4516,6 +4516,7 @@ components:
         vms: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: VMs that have it}
         moved: {type: boolean, description: Its data have lain elsewhere. Name and id have come along.}
         formerNames: {type: array, items: {type: string}, description: 'Names and ids that it had before or during a move. They still find it, unless another volume has them.'}
+        secret: {type: boolean, description: 'It holds the cloud-init data, the firmware or the Windows passwords of a VM. It cannot be downloaded, copied, or made a disk or a disc.'}
         replaced: {type: boolean, description: 'It is the copy that a move has left. A VM gets it only with `allowReplaced`.'}
         replacedBy: {$ref: '#/components/schemas/Reference', description: 'Of such a copy: the volume with its data, while that exists'}
         firstSizeBytes: {type: integer, description: 'Only of one that has grown: its size before'}

@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.compute.customization.GuestAddress;
 import io.holdfast.manager.compute.customization.NewCustomization;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.frame.problem.Words;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CloudInit {
     /** Of a seed: a floppy disk's. */
-    public static final long SEED_BYTES = 2880 * 1024;
+    public static final long SEED_BYTES = SecretVolumes.SEED_BYTES;
 
     private static final int MAX_HOST_NAME = 253;
     private static final String HOST_NAME = NewCustomization.LABEL + "([.]" + NewCustomization.LABEL + ")*";

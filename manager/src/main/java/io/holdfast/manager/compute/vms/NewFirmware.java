@@ -79,7 +79,7 @@ record NewFirmware(
     /** A copy of the firmware volume that a deleted VM has left. */
     private Volume.Source kept(Hardware hardware, boolean newTpm) {
         Volume volume = Directory.volumeIn(state, VOLUME, fields.text(VOLUME));
-        Rights.present().requireImage(state, VOLUME, volume.datastore(), volume.file());
+        Rights.present().requireImageInFolder(state, VOLUME, volume.datastore(), volume.file());
         if (!hardware.firmware().uefi()
                 || volume.image()
                 || volume.sizeBytes() != Disk.FIRMWARE_BYTES

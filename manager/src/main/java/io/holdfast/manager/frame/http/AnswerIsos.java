@@ -1,7 +1,5 @@
 package io.holdfast.manager.frame.http;
 
-import io.holdfast.core.State;
-import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.TemplateProblem;
@@ -22,18 +20,14 @@ public final class AnswerIsos {
 
     /** Refuses such an ISO as something to download, to copy or to put into a VM. */
     public static Volume refuse(String field, Volume volume) {
-        boolean sized = volume.sizeBytes() == SIZE_BYTES || volume.lineage().firstSizeBytes() == SIZE_BYTES;
-        if (sized && !volume.image() && FILE.matcher(volume.file()).matches()) {
+        if (isOne(volume)) {
             throw ProblemException.about(field, TemplateProblem.CUSTOMIZATION_SECRET, volume.name());
         }
         return volume;
     }
 
-    /** The same by its file. */
-    public static void refuse(State state, String field, DatastoreId datastore, String file) {
-        state.volumes().values().stream()
-                .filter(volume ->
-                        volume.datastore().equals(datastore) && volume.file().equals(file))
-                .forEach(volume -> refuse(field, volume));
+    static boolean isOne(Volume volume) {
+        boolean sized = volume.sizeBytes() == SIZE_BYTES || volume.lineage().firstSizeBytes() == SIZE_BYTES;
+        return sized && !volume.image() && FILE.matcher(volume.file()).matches();
     }
 }

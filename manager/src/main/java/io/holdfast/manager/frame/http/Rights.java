@@ -123,9 +123,15 @@ public record Rights(
 
     /**
      * For all that is put into a VM. Refuses a volume of another VM, or of none, to a caller whose role holds only in
-     * folders, and an {@link AnswerIsos answer ISO} to everybody.
+     * folders, and a {@link SecretVolumes secret} to everybody.
      */
     public void requireImage(State state, String field, DatastoreId datastore, String file) {
+        requireImageInFolder(state, field, datastore, file);
+        SecretVolumes.refuse(state, field, datastore, file);
+    }
+
+    /** The same without the secrets: kept firmware may become the firmware of a new VM. */
+    public void requireImageInFolder(State state, String field, DatastoreId datastore, String file) {
         if (!allows(state)
                 && state.volumes().values().stream()
                         .noneMatch(volume -> volume.image()
@@ -133,7 +139,6 @@ public record Rights(
                                 && volume.file().equals(file))) {
             throw ProblemException.about(field, InventoryProblem.FOLDER_ONLY_IMAGES, field);
         }
-        AnswerIsos.refuse(state, field, datastore, file);
     }
 
     /** Whether the caller sees anything of this cluster. */

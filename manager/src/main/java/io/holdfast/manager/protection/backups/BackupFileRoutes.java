@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.core.backup.JobKind;
 import io.holdfast.manager.frame.http.Download;
 import io.holdfast.manager.frame.http.Route;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.frame.view.Fields;
@@ -29,7 +30,8 @@ public record BackupFileRoutes(BackupRoutes backups, FileBrowser browser) {
         return new FileBrowser.BackupDisk(
                 backups.repository(context),
                 backups.backupId(context),
-                BackupSettingsRoutes.formed("disk", context.pathParam("disk"), "[\\w.-]{1,63}", "disk0"));
+                SecretVolumes.refuseInBackup(
+                        BackupSettingsRoutes.formed("disk", context.pathParam("disk"), "[\\w.-]{1,63}", "disk0")));
     }
 
     private static String path(Context context) {

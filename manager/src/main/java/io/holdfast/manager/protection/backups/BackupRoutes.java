@@ -27,6 +27,7 @@ import io.holdfast.manager.frame.http.Directory;
 import io.holdfast.manager.frame.http.Doorkeeper;
 import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.http.Route;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.http.VmOperations;
 import io.holdfast.manager.frame.http.WriteRequest;
 import io.holdfast.manager.frame.http.Writes;
@@ -292,7 +293,7 @@ public record BackupRoutes(
                 : DisplayNames.name(
                         fields, "vm", Writes.id(context), tasks.vms().stream().map(Vm::name));
         String folder = fields.has("folder") ? Directory.destination(loop.state(), fields, "folder") : null;
-        String disk = fields.text("disk", "");
+        String disk = SecretVolumes.refuseInBackup(fields.text("disk", ""));
         String datastore = fields.text("datastore", "");
         String network = fields.text("network", "");
         boolean disconnected = fields.flag("disconnected", false);

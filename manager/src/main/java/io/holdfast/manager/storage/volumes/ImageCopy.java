@@ -7,8 +7,8 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
-import io.holdfast.manager.frame.http.AnswerIsos;
 import io.holdfast.manager.frame.http.Directory;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.TemplateProblem;
 import io.holdfast.manager.frame.view.DisplayNames;
@@ -36,7 +36,7 @@ record ImageCopy(List<Volume> volumes, boolean encrypted) {
         if (!fields.has(FIELD)) {
             return null;
         }
-        Volume source = AnswerIsos.refuse(FIELD, Directory.volumeIn(state, FIELD, fields.text(FIELD)));
+        Volume source = SecretVolumes.refuse(state, FIELD, Directory.volumeIn(state, FIELD, fields.text(FIELD)));
         boolean iso = source.image()
                 && source.format() == DiskFormat.RAW
                 && source.file().toLowerCase(Locale.ROOT).endsWith(".iso");

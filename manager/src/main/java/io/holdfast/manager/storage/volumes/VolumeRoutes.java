@@ -18,7 +18,6 @@ import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.frame.engine.Answer;
 import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.frame.engine.Clusters;
-import io.holdfast.manager.frame.http.AnswerIsos;
 import io.holdfast.manager.frame.http.Answers;
 import io.holdfast.manager.frame.http.CodedContent;
 import io.holdfast.manager.frame.http.Directory;
@@ -26,6 +25,7 @@ import io.holdfast.manager.frame.http.Doorkeeper;
 import io.holdfast.manager.frame.http.Page;
 import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.http.Route;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.http.VolumeAliases;
 import io.holdfast.manager.frame.http.WriteRequest;
 import io.holdfast.manager.frame.http.Writes;
@@ -251,7 +251,8 @@ public final class VolumeRoutes {
         DiskFormat thin =
                 Objects.requireNonNull(state.datastores().get(datastore)).formatFor(sharing.format(DiskFormat.QCOW2));
         if (fields.has("copyOf")) {
-            Volume source = AnswerIsos.refuse("copyOf", Directory.volumeIn(state, "copyOf", fields.text("copyOf")));
+            Volume source =
+                    SecretVolumes.refuse(state, "copyOf", Directory.volumeIn(state, "copyOf", fields.text("copyOf")));
             return VolumeWorks.volume(id, datastore, name, image, thin, fields.number("sizeBytes", source.sizeBytes()))
                     .madeOf(new Volume.Source.Copy(source.datastore(), source.file(), source.format()));
         }
@@ -313,7 +314,7 @@ public final class VolumeRoutes {
 
     private void download(Context context) throws IOException, InterruptedException {
         var found = directory.volume(context.pathParam("volume"));
-        works.download(context, found.loop(), AnswerIsos.refuse("volume", found.thing()));
+        works.download(context, found.loop(), SecretVolumes.refuse(found.loop().state(), "volume", found.thing()));
     }
 
     private void upload(Context context) {

@@ -7,6 +7,7 @@ import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.http.Rights;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.http.VolumeAliases;
 import io.holdfast.manager.frame.problem.Texts;
 import io.holdfast.manager.frame.view.References;
@@ -35,6 +36,7 @@ public final class VolumeView {
                 .sizeBytes(volume.sizeBytes())
                 .stage(Texts.code(volume.stage()))
                 .sha256(volume.sha256().isEmpty() ? null : volume.sha256())
+                .secret(SecretVolumes.isSecret(state, volume))
                 .moved(volume.moved())
                 .formerNames(VolumeAliases.formerNames(volume))
                 .replaced(volume.lineage().replaced())

@@ -17,6 +17,7 @@ import io.holdfast.core.volumes.VolumeId;
 import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.frame.http.CodedContent;
 import io.holdfast.manager.frame.http.FrontDoor;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.http.Writes;
 import io.holdfast.manager.frame.link.AgentCommands;
 import io.holdfast.manager.frame.link.HostCalls;
@@ -49,7 +50,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class VolumeWorks {
     /** The id of the disk that cloud-init reads. */
-    public static final String SEED = "seed";
+    public static final String SEED = SecretVolumes.SEED;
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeWorks.class);
 
