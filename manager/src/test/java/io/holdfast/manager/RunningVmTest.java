@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.RestClient.Answer;
 import io.holdfast.protocol.agent.BootWaits;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuestFacts;
 import io.holdfast.protocol.agent.GuestMemory;
 import io.holdfast.protocol.agent.HostHardware;
 import io.holdfast.protocol.agent.Report;
+import io.holdfast.protocol.agent.TakeBackup;
 import io.holdfast.protocol.agent.Usage;
 import io.holdfast.protocol.agent.UsageSample;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -242,11 +245,11 @@ class RunningVmTest {
                 .extracting(Answer::code)
                 .containsOnly("reject-disk-lent");
         assertThat(List.of(
-                        manager.post("/vms/web/snapshots", "{\"name\": \"mine\"}"),
-                        manager.post("/vms/web/backups", "{\"repository\": \"nas\"}"),
+                        manager.post("/vms", "{\"name\": \"twin\", \"copyOf\": \"web\"}"),
                         manager.post("/volumes/db-disk0/actions/resize", "{\"sizeBytes\": 4194304}")))
                 .extracting(Answer::code)
                 .containsOnly("reject-disk-borrowed");
+        assertProtectedWithoutBorrowedDisks();
 
         assertThat(manager.send("DELETE", "/vms/web/disks/lent0", null).status())
                 .isEqualTo(200);
@@ -471,5 +474,28 @@ class RunningVmTest {
 
         ended(manager.post("/vms/web/actions/stop", "{\"force\": true}"));
         assertThat(web().has("addresses")).isFalse();
+    }
+
+    private void assertProtectedWithoutBorrowedDisks() {
+        Answer backup = manager.post("/vms/web/backups", "{\"repository\": \"nas\"}");
+        assertThat(backup.status()).as("%s", backup.body()).isEqualTo(202);
+        assertThat(ended(backup).path("state").asText()).isEqualTo("done");
+        TakeBackup taken = agents.repository.backups.values().iterator().next();
+        assertThat(taken.getDisksList()).extracting(Disk::getDiskId).containsExactly("disk0", "firmware");
+        assertThat(taken.getDefinition()).contains("disk0").doesNotContain("lent0", "lent1");
+
+        List<String> snapshotted = new CopyOnWriteArrayList<>();
+        agents.refuses = command -> command.hasSnapshotRun()
+                && !snapshotted.add(command.getSnapshotRun().toString());
+        assertThat(ended(manager.post("/vms/web/snapshots", "{\"name\": \"mine\"}"))
+                        .path("state")
+                        .asText())
+                .isEqualTo("done");
+        assertThat(snapshotted).singleElement().asString().contains("web-disk0").doesNotContain("db-disk");
+
+        JsonNode export =
+                manager.post("/vms/web/disk-exports", "{\"client\": \"other\"}").body();
+        assertThat(export.path("disks").findValuesAsText("id")).containsExactly("disk0");
+        manager.post("/vms/web/disk-exports/" + export.path("checkpoint").asText() + "/actions/close", "");
     }
 }

@@ -47,6 +47,25 @@ public final class Loans {
                 .build();
     }
 
+    /** The VM as its snapshots and backups hold it. A borrowed disk has another VM's data. */
+    public static Vm withoutBorrowed(Collection<Vm> all, Vm vm) {
+        List<String> borrowed = vm.disks().stream()
+                .filter(disk -> findLender(all, disk) != null)
+                .map(Disk::id)
+                .toList();
+        if (borrowed.isEmpty()) {
+            return vm;
+        }
+        return vm.but()
+                .disks(vm.disks().stream()
+                        .filter(disk -> !borrowed.contains(disk.id()))
+                        .toList())
+                .slots(Slots.of(vm).all().stream()
+                        .filter(slot -> !borrowed.contains(slot.device()))
+                        .toList())
+                .build();
+    }
+
     /** Null: the disk is not borrowed. The id spares nearly all disks the search. */
     public static @Nullable Vm findLender(Collection<Vm> all, Disk disk) {
         return disk.id().startsWith(ID_PREFIX)

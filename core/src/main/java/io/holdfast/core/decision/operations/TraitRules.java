@@ -128,8 +128,9 @@ final class TraitRules {
     /** The disk must go back as the same volume, with its owner's snapshots. No copy of the borrower may hold it. */
     static Cell diskBorrowed(VmOperation operation) {
         return switch (operation) {
-            case SUSPEND, SNAPSHOT, MEMORY_SNAPSHOT, REVERT, CLONE, TEMPLATE, RESIZE_DISK -> REFUSE;
-            case OVA_EXPORT, BACKUP, DISK_EXPORT, STORAGE_MIGRATION, ENCRYPT, REPLICATE, CLUSTER_MIGRATION -> REFUSE;
+            case SUSPEND, MEMORY_SNAPSHOT, REVERT, CLONE, TEMPLATE, RESIZE_DISK -> REFUSE;
+            case OVA_EXPORT, STORAGE_MIGRATION, ENCRYPT, REPLICATE, CLUSTER_MIGRATION -> REFUSE;
+            case SNAPSHOT, BACKUP, DISK_EXPORT -> ALLOW; // They leave that disk out.
             case START, STOP, RESTART, RESET, LIVE_MIGRATION, COLD_MIGRATION, SNAPSHOT_PLAN, DELETE_SNAPSHOT -> ALLOW;
             case COPY_DISK, DOWNLOAD_DISK, ADD_DISK, ADD_ENCRYPTED_DISK -> ALLOW;
             case ADD_SHARED_DISK, REMOVE_DISK, ADD_ADAPTER, REMOVE_ADAPTER, ADD_DEVICE, DELETE -> ALLOW;

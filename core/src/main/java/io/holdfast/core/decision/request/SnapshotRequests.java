@@ -13,6 +13,7 @@ import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.Settling;
 import io.holdfast.core.guests.Generations;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
@@ -76,7 +77,7 @@ final class SnapshotRequests {
                 add.id(),
                 vm.id(),
                 add.name(),
-                written(vm),
+                written(turn, vm),
                 turn.wall(),
                 Snapshot.Stage.CREATING,
                 false,
@@ -94,7 +95,7 @@ final class SnapshotRequests {
     /** A former leader has begun it. Its record must still describe the VM, for the host may take it only now. */
     private static @Nullable Rejected again(StepDraft turn, Vm vm, Snapshot begun) {
         if (turn.live(vm.id()) == null
-                || !begun.disks().equals(written(vm))
+                || !begun.disks().equals(written(turn, vm))
                 || !begun.withSettingsOf(vm).equals(begun)) {
             return reject(Rejected.Code.NOT_NOW, "snapshot", Refusal.REJECT_SNAPSHOT_BROKEN, begun.name(), vm.name());
         }
@@ -285,7 +286,7 @@ final class SnapshotRequests {
 
     /** It has a disk to take a snapshot of, and each datastore has the room. */
     private static @Nullable Rejected unfit(StepDraft turn, Vm vm) {
-        for (Disk disk : written(vm)) {
+        for (Disk disk : written(turn, vm)) {
             long taken = Objects.requireNonNull(turn.datastores().get(disk.datastore()))
                     .reservedFor(disk.sizeBytes());
             if (DatastoreSpace.refuses(turn, disk.datastore(), taken)) {
@@ -297,13 +298,15 @@ final class SnapshotRequests {
                         vm.name());
             }
         }
-        return written(vm).stream().allMatch(Disk::firmware)
+        return written(turn, vm).stream().allMatch(Disk::firmware)
                 ? reject(Rejected.Code.CONFLICT, "vm", Refusal.REJECT_SNAPSHOT_NO_DISK, vm.name())
                 : null;
     }
 
-    private static List<Disk> written(Vm vm) {
-        return vm.disks().stream().filter(disk -> !disk.readOnly()).toList();
+    private static List<Disk> written(StepDraft turn, Vm vm) {
+        return Loans.withoutBorrowed(turn.vms().values(), vm).disks().stream()
+                .filter(disk -> !disk.readOnly())
+                .toList();
     }
 
     static @Nullable Rejected plan(StepDraft turn, SnapshotPlan plan) {
@@ -352,7 +355,7 @@ final class SnapshotRequests {
         }
     }
 
-    /** With the VM its plan is gone, and nobody can go back to its snapshots. */
+    /** With the VM its plan is gone. Its snapshots stay in their volumes. */
     static void removed(StepDraft turn, VmId vm) {
         Rejected never = removePlan(turn, vm);
         LeftoverSnapshots.leave(turn, vm);

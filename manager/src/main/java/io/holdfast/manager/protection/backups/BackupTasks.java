@@ -10,6 +10,7 @@ import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.decision.operations.Judgement;
 import io.holdfast.core.decision.operations.VmCondition;
 import io.holdfast.core.decision.operations.VmOperation;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -71,7 +72,7 @@ public record BackupTasks(
         VmId id = Objects.requireNonNull(job.vm).id();
         StoredBackup.Builder backup = client.newBackup(job);
         State state = afterDiskWork(job, loop, id);
-        Vm vm = state.vms().get(id);
+        Vm vm = backedUpPart(state, id);
         if (vm == null) {
             throw BackupText.VM_UNFINISHED.failure();
         }
@@ -120,6 +121,13 @@ public record BackupTasks(
             job.warning = BackupText.UNFROZEN.of();
         }
         return made;
+    }
+
+    /** Null: the VM is gone. */
+    private static @Nullable Vm backedUpPart(State state, VmId id) {
+        return state.vms().get(id) instanceof Vm vm
+                ? Loans.withoutBorrowed(state.vms().values(), vm)
+                : null;
     }
 
     /** Waits for what is over soon: work on the snapshots of a VM that is off, and a live migration. */
@@ -175,7 +183,7 @@ public record BackupTasks(
         if (!now.leading() || now.epoch() != before.epoch()) {
             throw BackupText.LEADER_CHANGED.failure();
         }
-        Vm present = now.vms().get(vm.id());
+        Vm present = backedUpPart(now, vm.id());
         if (present == null || !volumes(present).equals(volumes(vm)) || highestRun(before, vm) != highestRun(now, vm)) {
             throw BackupText.VM_CHANGED.failure();
         }

@@ -5,6 +5,7 @@ import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.operations.VmCondition;
 import io.holdfast.core.decision.operations.VmOperation;
+import io.holdfast.core.guests.Loans;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -96,8 +97,9 @@ public final class DiskExportRoutes {
         if (vm.encrypted() && !decrypt) {
             throw refusal("encrypted", BackupText.EXPORT_ENCRYPTED.of(vm.name()));
         }
-        List<Disk> disks =
-                vm.guestDisks().stream().filter(disk -> !disk.readOnly()).toList();
+        List<Disk> disks = Loans.withoutBorrowed(state.vms().values(), vm).guestDisks().stream()
+                .filter(disk -> !disk.readOnly())
+                .toList();
         if (placement == null || disks.isEmpty()) {
             throw refusal("not-running", BackupText.EXPORT_NOT_RUNNING.of(vm.name()));
         }
