@@ -119,10 +119,10 @@ export const vmPageEn = {
     anotherHost: "another host",
   },
   vmDelete: {
-    means: "This can't be undone. The settings, the snapshots and the keys in the TPM are lost. Backups stay.",
+    means: "This can't be undone. The settings and the keys in the TPM are lost. Snapshots go with the disks. Backups stay.",
     replicated:
       "Recovery plan {{plans}} keeps the replica at the standby site, and raises an alarm until you take the VM out of the plan or recover it there.",
-    meansKept: "This can't be undone. The settings and the snapshots are lost. Backups stay.",
+    meansKept: "This can't be undone. The settings are lost. Snapshots go with the disks. Backups stay.",
     keepFirmware: "Keep the UEFI variables and the keys in the TPM, for a later virtual machine",
     disks: "Delete the disks too, with all their data",
     withDisks: "Delete with disks",
@@ -369,9 +369,9 @@ export const vmPageZh: typeof vmPageEn = {
     anotherHost: "其他主机",
   },
   vmDelete: {
-    means: "此操作无法撤销。配置、快照和 TPM 中的密钥都将丢失，备份会保留。",
+    means: "此操作无法撤销。配置和 TPM 中的密钥都将丢失，快照随磁盘保留或删除，备份会保留。",
     replicated: "恢复计划 {{plans}} 会在备站点保留其副本，并持续告警，直到将该虚拟机移出计划或在备站点恢复。",
-    meansKept: "此操作无法撤销。配置和快照都将丢失，备份会保留。",
+    meansKept: "此操作无法撤销。配置将丢失，快照随磁盘保留或删除，备份会保留。",
     keepFirmware: "保留 UEFI 变量和 TPM 中的密钥，供以后的虚拟机使用",
     disks: "同时删除磁盘及其全部数据",
     withDisks: "连同磁盘删除",

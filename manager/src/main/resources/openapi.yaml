@@ -4520,7 +4520,7 @@ components:
         replaced: {type: boolean, description: 'It is the copy that a move has left. A VM gets it only with `allowReplaced`.'}
         replacedBy: {$ref: '#/components/schemas/Reference', description: 'Of such a copy: the volume with its data, while that exists'}
         firstSizeBytes: {type: integer, description: 'Only of one that has grown: its size before'}
-        leftoverSnapshots: {type: array, items: {type: string}, description: 'Names of snapshots of a deleted VM that still take room in it. They go with the volume, or when another VM runs with it.'}
+        leftoverSnapshots: {type: array, items: {type: string}, description: 'Names of snapshots of a deleted VM that still take room in it. A VM inherits them when it has all their volumes, and the same first disk. They go with the volume.'}
         template:
           type: object
           description: Only of an image that was made of a VM. A new VM whose first disk begins with it gets this, unless its request names something else.

@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.snapshots.MovedSnapshots;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
@@ -126,17 +127,27 @@ class InUseTest {
                 .isEqualTo(Refusal.REJECT_DATASTORE_IN_USE);
     }
 
-    @Test
-    void snapshotOfADeletedVmIsKnownUntilItsLastDiskIsRidOfIt() {
-        List<Disk> disks = List.of(made("a"), made("b"), new Disk("c", FOLDER, "c", 512, false, DiskFormat.QCOW2));
+    private void snapshotted(List<Disk> disks) {
         world.request(new Request.AddVm(World.machine(1).withDisks(disks).withRequested(RequestedState.STOPPED)));
         assertThat(ask(new Request.AddSnapshot(SNAPSHOT, VM, "before"))).isNull();
         world.until(60_000, () -> snapshot().stage() == Snapshot.Stage.READY);
+    }
+
+    @Test
+    void unfinishedSnapshotOfADeletedVmIsKnownUntilItsLastDiskIsRidOfIt() {
+        List<Disk> disks = List.of(made("a"), made("b"), new Disk("c", FOLDER, "c", 512, false, DiskFormat.QCOW2));
+        world.request(new Request.AddVm(World.machine(1).withDisks(disks)));
+        world.until(
+                10_000,
+                () -> world.runningOn(VM) != null && world.state.recoveries().isEmpty());
+        assertThat(ask(new Request.AddSnapshot(SNAPSHOT, VM, "before"))).isNull();
+        assertThat(ask(new Request.SnapshotBrokeOff(SNAPSHOT, "no answer"))).isNull();
         assertThat(ask(new Request.ForgetLeftover(SNAPSHOT, disks.get(1))))
                 .as("its VM is still there")
                 .isEqualTo(Refusal.REJECT_UNKNOWN_SNAPSHOT);
 
-        assertThat(ask(new Request.RemoveVm(VM))).isNull();
+        world.request(new Request.SetRequestedState(VM, RequestedState.STOPPED));
+        world.until(120_000, () -> ask(new Request.RemoveVm(VM)) == null);
         assertThat(snapshot().disks()).isEqualTo(disks);
         world.request(new Request.DeleteVolume(new VolumeId("a")));
         world.request(new Request.ForgetVolume(new VolumeId("a")));
@@ -144,6 +155,36 @@ class InUseTest {
         assertThat(snapshot().disks()).containsExactly(disks.get(1));
         assertThat(ask(new Request.ForgetLeftover(SNAPSHOT, disks.get(1)))).isNull();
         assertThat(world.state.snapshots()).isEmpty();
+    }
+
+    @Test
+    void wholeSnapshotOfADeletedVmMovesWithItsVolumesAndGoesToTheVmThatHasThemAll() {
+        List<Disk> disks = List.of(made("a"), made("b"), made("c"));
+        snapshotted(disks);
+        assertThat(ask(new Request.RemoveVm(VM))).isNull();
+        assertThat(ask(new Request.ForgetLeftover(SNAPSHOT, disks.get(1)))).isEqualTo(Refusal.REJECT_UNKNOWN_SNAPSHOT);
+        assertThat(ask(new Request.DeleteVolume(new VolumeId("c")))).isNull();
+        world.request(new Request.ForgetVolume(new VolumeId("c")));
+        Volume.Source.Copy second = new Volume.Source.Copy(FOLDER, "b", DiskFormat.QCOW2);
+        assertThat(MovedSnapshots.heldBy(world.state.stored(), second)).containsExactly(snapshot());
+        assertThat(ask(new Request.AddVolume(volume("moved").madeOf(new Volume.Source.Relocation(second)))))
+                .isNull();
+        world.request(new Request.FinishVolume(new VolumeId("moved"), DiskFormat.QCOW2, 1 << 20, ""));
+
+        Vm heir = World.machine(2).withDisks(disks.subList(0, 1)).withRequested(RequestedState.STOPPED);
+        assertThat(ask(new Request.AddVm(heir))).isNull();
+        assertThat(snapshot().stage())
+                .as("a revert would leave disks of two instants")
+                .isEqualTo(Snapshot.Stage.KEPT);
+        assertThat(ask(new Request.AddSnapshot(new SnapshotId("own"), heir.id(), "before")))
+                .isNull();
+        world.run(30_000);
+
+        Disk data = new Disk("data", FOLDER, "moved", 1 << 20, false, DiskFormat.QCOW2);
+        assertThat(ask(new Request.PlugDisk(heir.id(), data))).isNull();
+        assertThat(snapshot())
+                .extracting(Snapshot::vm, Snapshot::stage, Snapshot::name, Snapshot::disks)
+                .containsExactly(heir.id(), Snapshot.Stage.READY, "before-2", List.of(disks.getFirst(), data));
     }
 
     private Disk made(String name) {

@@ -150,17 +150,29 @@ class RunChangesTest {
     }
 
     @Test
-    void snapshotsOfADeletedVmAreShownWithTheVolumeAndRemovedUnderItsNextVm() {
+    void snapshotsOfADeletedVmOutlastAnotherUserOfTheirVolumeAndGoToItsHeir() {
         running("old");
         manager.post("/vms/old/snapshots", "{\"name\": \"before\"}");
         manager.post("/vms/old/actions/stop", "{\"force\": true}");
         await().until(() -> manager.send("DELETE", "/vms/old", null).status() == 204);
         assertThat(leftovers()).hasToString("[\"before\"]");
 
-        running("heir", "\"volume\": \"old-disk0\"");
-        assertThat(manager.get("/vms/heir/snapshots").items()).isEmpty();
-        await().atMost(Duration.ofSeconds(30)).until(() -> leftovers().isEmpty());
-        assertThat(AGENTS.snapshots).endsWith("SNAPSHOT_DELETE of 1");
+        running("reader", "\"sizeBytes\": 1048576}, {\"datastore\": \"shared\", \"volume\": \"old-disk0\"");
+        for (int look = 0; look < 10; look++) {
+            AGENTS.advance(Duration.ofSeconds(2));
+        }
+        assertThat(manager.get("/vms/reader/snapshots").items()).isEmpty();
+        assertThat(leftovers()).hasToString("[\"before\"]");
+        assertThat(manager.send("DELETE", "/vms/reader/disks/disk1", null).status())
+                .isEqualTo(200);
+
+        Answer made = manager.post("/vms", VM.formatted("heir", "\"volume\": \"old-disk0\""));
+        assertThat(made.status()).as("%s", made.body()).isEqualTo(201);
+        assertThat(leftovers()).isEmpty();
+        Answer revert = manager.post("/vms/heir/snapshots/before/actions/revert", "");
+        String task = "/tasks/" + revert.body().path("taskId").asText();
+        await().until(() -> manager.get(task).body().hasNonNull("endedAt"));
+        assertThat(manager.get(task).body().path("state").asText()).isEqualTo("done");
     }
 
     private static JsonNode leftovers() {

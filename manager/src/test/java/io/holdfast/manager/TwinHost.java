@@ -541,6 +541,9 @@ final class TwinHost {
             case "blank" -> content.setBootRecord(false);
             default -> {}
         }
+        if (volume.startsWith("old-disk0-")) {
+            content.setFormat("qcow2");
+        }
         if (volume.startsWith("ungrown")) {
             content.setFormat("qcow2").setSizeBytes(1 << 20);
         }

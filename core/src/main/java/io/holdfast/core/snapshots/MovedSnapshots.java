@@ -24,7 +24,7 @@ public final class MovedSnapshots {
     public static List<Snapshot> heldBy(StoredState state, Volume.Source.Copy volume) {
         return state.snapshots().values().stream()
                 .filter(snapshot ->
-                        snapshot.stage() == Snapshot.Stage.READY || snapshot.stage() == Snapshot.Stage.REVERTING)
+                        snapshot.stage() != Snapshot.Stage.CREATING && snapshot.stage() != Snapshot.Stage.DELETING)
                 .filter(snapshot -> snapshot.disks().stream().anyMatch(volume::is))
                 .sorted(Snapshot.IN_ORDER)
                 .toList();
@@ -47,7 +47,7 @@ public final class MovedSnapshots {
             // A late answer could still finish one whose taking broke off.
             boolean abandoned = snapshot.stage() == Snapshot.Stage.DELETING
                     && !snapshot.problem().isEmpty();
-            if (snapshot.stage() != Snapshot.Stage.READY && !abandoned) {
+            if (snapshot.stage() != Snapshot.Stage.READY && snapshot.stage() != Snapshot.Stage.KEPT && !abandoned) {
                 return reject(
                         Rejected.Code.NOT_NOW, "replaces", Refusal.REJECT_DISK_MOVE_SNAPSHOT, snapshot.name(), vm);
             }
@@ -59,7 +59,9 @@ public final class MovedSnapshots {
         return null;
     }
 
-    /** Returns the records that change when the volume has moved. Those of deleted VMs go with the old copy. */
+    /**
+     * Returns the records that change when the volume has moved. What a deleted VM has left unfinished stays behind.
+     */
     public static List<Snapshot> follow(StoredState state, Volume.Source.Copy from, Volume to) {
         boolean holdsMemory =
                 state.datastores().get(to.datastore()) instanceof Datastore target && target.holdsMemory();
@@ -68,7 +70,7 @@ public final class MovedSnapshots {
                 : disk;
         List<Snapshot> changed = new ArrayList<>();
         for (Snapshot snapshot : state.snapshots().values()) {
-            if (!state.vms().containsKey(snapshot.vm())) {
+            if (!state.vms().containsKey(snapshot.vm()) && snapshot.stage() != Snapshot.Stage.KEPT) {
                 continue;
             }
             if (snapshot.disks().stream().anyMatch(from::is)) {

@@ -70,7 +70,7 @@ public final class SnapshotHolds {
      */
     public static @Nullable Rejected needs(StepView turn, Volume volume) {
         for (Snapshot snapshot : turn.snapshots().values()) {
-            if (snapshot.stage() != Snapshot.Stage.DELETING
+            if (snapshot.holdsVolumes()
                     && (snapshot.disks().stream().anyMatch(volume::is) || hasHistoryIn(snapshot, volume))) {
                 return reject(
                         Rejected.Code.CONFLICT,

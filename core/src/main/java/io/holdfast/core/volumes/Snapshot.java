@@ -129,6 +129,11 @@ public record Snapshot(
         return history == null ? disks : disks.stream().filter(history::has).toList();
     }
 
+    /** Its volumes stay as long as it does. */
+    public boolean holdsVolumes() {
+        return stage != Stage.DELETING && stage != Stage.KEPT;
+    }
+
     /** A guest can go on from it. */
     public boolean holdsMemory() {
         return memory != null && !memory.cpu().isEmpty();
@@ -164,7 +169,9 @@ public record Snapshot(
         /** The VM's disks are being taken back to it. The VM cannot run before that is done. */
         REVERTING,
         /** Nobody can go back to it any more; its space is being given back. */
-        DELETING
+        DELETING,
+        /** Its VM is deleted. It stays whole in its volumes, for a VM that takes them over. */
+        KEPT
     }
 
     /**

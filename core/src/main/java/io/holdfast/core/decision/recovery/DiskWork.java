@@ -143,7 +143,7 @@ public final class DiskWork {
 
     private static void done(StepDraft turn, Vm vm, Snapshot snapshot) {
         Message message = switch (snapshot.stage()) {
-            case CREATING, READY -> Message.SNAPSHOT_TAKEN;
+            case CREATING, READY, KEPT -> Message.SNAPSHOT_TAKEN;
             case REVERTING -> Message.SNAPSHOT_REVERTED;
             case DELETING -> Message.SNAPSHOT_DELETED;
         };

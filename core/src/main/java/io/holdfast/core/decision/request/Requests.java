@@ -82,6 +82,7 @@ public final class Requests {
         rejected = rejected != null ? rejected : DepartureGuard.after(turn, former, request);
         if (rejected == null) {
             DeviceRequests.settleLoans(turn);
+            LeftoverSnapshots.handOn(turn);
             RequestText text = before != null ? before : RequestText.of(turn, request);
             String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);
             turn.tell(Message.OPERATOR_DID, text.about(), words);

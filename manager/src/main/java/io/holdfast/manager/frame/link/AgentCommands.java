@@ -358,6 +358,7 @@ public final class AgentCommands {
                             case CREATING, READY -> SnapshotAction.SNAPSHOT_CREATE;
                             case REVERTING -> SnapshotAction.SNAPSHOT_REVERT;
                             case DELETING -> SnapshotAction.SNAPSHOT_DELETE;
+                            case KEPT -> throw new IllegalArgumentException("no host works on a kept snapshot");
                         })
                 .setTag(work.tag())
                 .addAllDisks(work.disks().stream().map(AgentCommands::disk).toList());

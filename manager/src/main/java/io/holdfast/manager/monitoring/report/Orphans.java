@@ -23,7 +23,7 @@ final class Orphans {
             vm.hardware().discs().forEach(disc -> needed.add(new File(disc.datastore(), disc.volume())));
         }
         for (Snapshot snapshot : state.snapshots().values()) {
-            if (snapshot.stage() != Snapshot.Stage.DELETING) {
+            if (snapshot.holdsVolumes()) {
                 snapshot.disks().forEach(disk -> needed.add(fileOf(disk)));
                 if (snapshot.history() instanceof ReplicaHistory history) {
                     needed.add(fileOf(history.journal()));

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes what a failed host or manager has left half done, while this manager leads: volumes that were being deleted,
- * and snapshots whose taking or deletion broke off, or whose VM is deleted. Nobody can use them, but they hold space.
+ * and snapshots whose taking or deletion broke off. Nobody can use them, but they hold space.
  *
  * <p>A snapshot waits until its VM runs. Work on the disks of a stopped VM would keep a person from starting it.
  */
@@ -101,12 +101,12 @@ public final class LeftoverTimer {
         findInDisksOfOthers(loop, found);
     }
 
-    /** Snapshots of deleted VMs, in disks to which other VMs write now. */
+    /** Unfinished snapshots of deleted VMs, in disks to which other VMs write now. */
     private void findInDisksOfOthers(ClusterLoop loop, Map<Object, Runnable> found) {
         State state = loop.state();
         Map<List<Object>, List<Snapshot>> byFile = new HashMap<>();
         for (Snapshot snapshot : state.snapshots().values()) {
-            if (!state.vms().containsKey(snapshot.vm())) {
+            if (snapshot.stage() == Snapshot.Stage.DELETING && !state.vms().containsKey(snapshot.vm())) {
                 snapshot.disks()
                         .forEach(disk -> byFile.computeIfAbsent(file(disk), _ -> new ArrayList<>())
                                 .add(snapshot));

@@ -72,8 +72,7 @@ public final class VolumeView {
                 .map(vm -> References.vm(state, vm.id()))
                 .toList();
         List<String> leftovers = state.snapshots().values().stream()
-                .filter(snapshot -> snapshot.stage() == Snapshot.Stage.DELETING
-                        && !state.vms().containsKey(snapshot.vm())
+                .filter(snapshot -> !state.vms().containsKey(snapshot.vm())
                         && snapshot.disks().stream().anyMatch(volume::is))
                 .map(Snapshot::name)
                 .toList();
