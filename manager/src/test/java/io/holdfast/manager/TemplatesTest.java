@@ -515,6 +515,43 @@ class TemplatesTest {
         template("'windows': true");
         revertBehindItsCustomization();
         awaitCustomization("b", "failed");
+        assertThat(connected("b")).isFalse();
         until(() -> get("/alarms").toString().contains(ALARM));
+    }
+
+    @Test
+    void windowsIsConnectedOnlyWhenItHasItsOwnName() {
+        template("'windows': true");
+        deploy(201, "b", "");
+        awaitVolumes();
+        agents.guestExitCode = 10;
+        start("b");
+        agents.advance(Duration.ofMinutes(6));
+        cluster.guestsAnswer();
+        until(() -> agents.guestCommands.size() > 1);
+        assertThat(connected("b")).as("while Setup runs").isFalse();
+
+        agents.guestExitCode = 0;
+        awaitCustomization("b", "done");
+        assertThat(connected("b")).isTrue();
+    }
+
+    @Test
+    void windowsGetsItsLinkInTimeToJoinADomainAndLosesItIfItWasNotGeneralized() {
+        template("'windows': true");
+        deploy(201, "b", "'domain': 'example.com', 'domainUser': 'joiner', 'domainPassword': 'Secret1'");
+        awaitVolumes();
+        start("b");
+        assertThat(connected("b")).isFalse();
+        agents.advance(Duration.ofSeconds(2));
+        agents.advance(Duration.ofMinutes(5));
+        until(() -> connected("b"));
+
+        agents.guestExitCode = 14;
+        cluster.guestsAnswer();
+        awaitCustomization("b", "failed");
+        assertThat(connected("b")).isFalse();
+        send(204, "DELETE", "/vms/b/customization", "");
+        assertThat(connected("b")).isTrue();
     }
 }

@@ -7,6 +7,7 @@ import io.holdfast.manager.frame.problem.Texts;
 enum CustomizationText implements Catalogue {
     AT_START,
     UNDER_WAY,
+    UNDER_WAY_UNLINKED,
     DONE,
     NO_GUEST_AGENT,
     NOT_RUN,

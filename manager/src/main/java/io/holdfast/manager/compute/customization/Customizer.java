@@ -277,15 +277,29 @@ public final class Customizer {
         if (wanted.windows() && trouble(wanted, watch) instanceof Words overdue) {
             // Its passwords must not stay in the drive for ever.
             end(vm.id(), overdue);
-        } else if (run != null && run.hasGuestAgent() && due(watch)) {
+        } else if (run != null && (run.hasGuestAgent() || awaitsLinksToJoin(vm, wanted, watch)) && due(watch)) {
             scripts.begin(run.host().id(), () -> {
                 try {
-                    runScript(state, vm, wanted, run, watch);
+                    if (run.hasGuestAgent()) {
+                        runScript(state, vm, wanted, run, watch);
+                    }
+                    if (awaitsLinksToJoin(vm, wanted, watch)
+                            && find(vm.id()).filter(wanted::equals).isPresent()) {
+                        setLinks(vm.id(), wanted, true);
+                    }
+                } catch (ProblemException later) {
+                    watch.lastAnswer = String.valueOf(later.getMessage());
                 } finally {
                     pause(watch);
                 }
             });
         }
+    }
+
+    private boolean awaitsLinksToJoin(Vm vm, Customization wanted, Watch watch) {
+        return watch.runsSinceNanos instanceof Long since
+                && Deadlines.needsLinks(wanted, Duration.ofNanos(frame.workers().nanos() - since))
+                && !wanted.heldAdapters(vm, false).isEmpty();
     }
 
     private void runScript(State state, Vm vm, Customization wanted, GuestRun run, Watch watch) {
@@ -302,16 +316,15 @@ public final class Customizer {
                 return;
             }
             // The script's next run brings the new settings into use, and checks them.
-            try {
-                setLinks(vm.id(), wanted, true);
-            } catch (ProblemException later) {
-                watch.lastAnswer = String.valueOf(later.getMessage());
-            }
+            setLinks(vm.id(), wanted, true);
             return;
         }
         watch.lastAnswer = String.valueOf(frame.calls().failure(answer));
         Matcher code = EXIT_CODE.matcher(watch.lastAnswer);
         if (code.find() && GuestScript.failure(wanted, Integer.parseInt(code.group(1))) instanceof Words failure) {
+            if (wanted.windows() && Integer.parseInt(code.group(1)) == GuestScript.NOT_GENERALIZED) {
+                setLinks(vm.id(), wanted, false);
+            }
             end(vm.id(), failure);
         }
     }
@@ -388,7 +401,11 @@ public final class Customizer {
                 ? CustomizationText.DONE
                 : GuestRun.of(found.loop().state(), vm) == null
                         ? CustomizationText.AT_START
-                        : CustomizationText.UNDER_WAY;
+                        : wanted.windows()
+                                        && !wanted.heldAdapters(found.thing(), false)
+                                                .isEmpty()
+                                ? CustomizationText.UNDER_WAY_UNLINKED
+                                : CustomizationText.UNDER_WAY;
         Answers.json(
                 context,
                 new Api.CustomizationState()

@@ -10,7 +10,15 @@ final class Deadlines {
     private static final Duration WINDOWS = Duration.ofHours(1);
     private static final Duration UNUSED_ISO = Duration.ofDays(7);
 
+    /** Setup tries for 15 minutes to join. A Windows that was not generalized has usually told that by now. */
+    private static final Duration JOIN_WITHOUT_LINK = Duration.ofMinutes(5);
+
     private Deadlines() {}
+
+    /** Setup joins a domain before a guest agent need run, so it can't wait for one to have its links connected. */
+    static boolean needsLinks(Customization wanted, Duration running) {
+        return wanted.windows() && !wanted.domain().isEmpty() && running.compareTo(JOIN_WITHOUT_LINK) >= 0;
+    }
 
     /**
      * Why it is overdue; null: it is not.

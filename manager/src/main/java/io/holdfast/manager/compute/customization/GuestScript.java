@@ -17,6 +17,9 @@ final class GuestScript {
     /** The exit code of a script that is to be run again later. */
     static final int LATER = 10;
 
+    /** Windows is still its original. */
+    static final int NOT_GENERALIZED = 14;
+
     /** All values have passed a pattern that allows no quotation mark. */
     private static final String WINDOWS = "$fault = 0; $system = Get-CimInstance Win32_ComputerSystem;"
             + " if ($env:COMPUTERNAME -ne '%1$s') { $fault = 14 }"
@@ -25,13 +28,23 @@ final class GuestScript {
             + " $setup = Get-ItemProperty 'HKLM:\\SOFTWARE\\Microsoft\\Windows\\CurrentVersion\\Setup\\State';"
             + " if ($setup.ImageState -ne 'IMAGE_STATE_COMPLETE') { exit 10 }; exit $fault";
 
+    /**
+     * Asks only for the name: without a link, Windows has neither its address in use nor its domain. One that Setup has
+     * not renamed by its end was not generalized.
+     */
+    private static final String WINDOWS_UNLINKED = "if ($env:COMPUTERNAME -eq '%s') { exit 0 };"
+            + " $setup = Get-ItemProperty 'HKLM:\\SOFTWARE\\Microsoft\\Windows\\CurrentVersion\\Setup\\State';"
+            + " if ($setup.ImageState -ne 'IMAGE_STATE_COMPLETE') { exit 10 }; exit 14";
+
     private GuestScript() {}
 
     static List<String> command(Vm vm, Customization wanted) {
         GuestAddress address = wanted.address();
         if (wanted.windows()) {
-            String check = WINDOWS.formatted(
-                    wanted.hostName(), wanted.domain(), address == null ? "" : address.withoutPrefix());
+            String check = wanted.heldAdapters(vm, false).isEmpty()
+                    ? WINDOWS.formatted(
+                            wanted.hostName(), wanted.domain(), address == null ? "" : address.withoutPrefix())
+                    : WINDOWS_UNLINKED.formatted(wanted.hostName());
             return List.of("powershell.exe", "-NoProfile", "-NonInteractive", "-Command", check);
         }
         return List.of(
@@ -55,7 +68,7 @@ final class GuestScript {
             case 11 -> CustomizationText.NO_ADAPTER;
             case 12 -> CustomizationText.UNKNOWN_NETWORK;
             case 13 -> CustomizationText.NO_ADDRESS;
-            case 14 -> CustomizationText.NOT_GENERALIZED;
+            case NOT_GENERALIZED -> CustomizationText.NOT_GENERALIZED;
             case 15 -> CustomizationText.NOT_JOINED;
             // PowerShell may fail while Setup still runs.
             default -> wanted.windows() ? null : CustomizationText.SCRIPT_FAILED;

@@ -339,15 +339,17 @@ public final class NewVm {
     }
 
     /** Windows finds its answer file in the drive. */
-    private Vm customized(Vm plain, Fields fields) {
-        if (!(NewCustomization.of(state, plain, fields) instanceof NewCustomization asked)) {
-            return plain;
+    private Vm customized(Vm linked, Fields fields) {
+        if (!(NewCustomization.of(state, linked, fields) instanceof NewCustomization asked)) {
+            return linked;
         }
+        // Until it is customized, the guest may have the name and the addresses of its original.
+        Customization held = asked.customization().holdingLinksOf(linked);
+        Vm plain = linked.withNics(
+                linked.nics().stream().map(nic -> nic.withConnected(false)).toList());
         if (!plain.hardware().devices().windows()) {
-            // Until its guest agent has run the script, the guest has the addresses of its original.
-            customization = asked.customization().holdingLinksOf(plain);
-            return plain.withNics(
-                    plain.nics().stream().map(nic -> nic.withConnected(false)).toList());
+            customization = held;
+            return plain;
         }
         Volume iso = volume(
                 NewCustomization.isoDatastore(state, plain),
@@ -356,7 +358,7 @@ public final class NewVm {
                 DiskFormat.RAW,
                 AnswerIsos.SIZE_BYTES);
         made.put(iso, asked.files());
-        customization = asked.customization().withIso(iso.id());
+        customization = held.withIso(iso.id());
         Hardware hardware = plain.hardware().with(new Hardware.Disc(iso.datastore(), iso.file()));
         // Windows reads the clock in the zone that Setup gives it, whatever the template's was.
         return plain.withHardware(
