@@ -8,6 +8,7 @@ import io.holdfast.agent.system.Machine;
 import io.holdfast.agent.system.MachineTypes;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Hello;
+import io.holdfast.protocol.release.Releases;
 import java.io.IOException;
 
 /** What the agent says first to each manager: which host and machine this is, and what the agent can do. */
@@ -26,6 +27,7 @@ final class Greeting {
                             .setBootId(boot.bootId())
                             .setAgentStart(boot.agentStart())
                             .setVersion(VERSION)
+                            .setLevel(Releases.AGENT_LEVEL)
                             .setHighestEpoch(heard.epoch())
                             .setHighestCommit(heard.commit())
                             .setCpuCores(HostFacts.cpuCores())

@@ -173,7 +173,8 @@ final class Told {
                 of.machine(),
                 of.address(),
                 of.machineTypes(),
-                of.architecture());
+                of.architecture(),
+                of.level());
     }
 
     static List<Message> alarms(World world) {

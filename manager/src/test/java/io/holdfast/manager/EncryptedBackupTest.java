@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,5 +53,22 @@ class EncryptedBackupTest extends BackupRoutesRig {
         assertThat(manager.get("/volumes").items())
                 .isNotEmpty()
                 .allMatch(volume -> volume.path("encrypted").asBoolean());
+    }
+
+    @Test
+    void anAgentThatWouldWriteAnEncryptedSeedInPlainIsNotAsked() {
+        saveRecoveryKey();
+        for (JsonNode host : manager.get("/hosts").items()) {
+            cluster.host(host.path("name").asText()).level = 0;
+            agents.lost(host.path("id").asText());
+        }
+        until(() -> !text("/hosts").contains("twin"));
+        agents.advance(Duration.ofSeconds(2));
+
+        String vm = "{'name': 'vault', 'cpuCores': 1, 'memoryBytes': 67108864, 'encrypted': true, "
+                + "'cloudInit': {'userData': '#cloud-config'}, "
+                + "'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}";
+        assertThat(send(409, "POST", "/vms", vm).path("code").asText()).isEqualTo("seed-needs-upgrade");
+        assertThat(text("/volumes")).doesNotContain("vault");
     }
 }

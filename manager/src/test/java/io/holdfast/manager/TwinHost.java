@@ -29,6 +29,7 @@ import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.Watchdog;
 import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.disk.KeyIds;
+import io.holdfast.protocol.release.Releases;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -174,7 +175,8 @@ final class TwinHost {
                 .setHostId(id)
                 .setBootId("boot-" + boot)
                 .setAgentStart(1)
-                .setVersion("twin")
+                .setVersion(level == 0 ? Releases.PREVIOUS : "twin")
+                .setLevel(level)
                 .setHighestEpoch(highestEpoch)
                 .setCpuCores(8)
                 .setMemoryBytes(8L << 30)
@@ -232,6 +234,8 @@ final class TwinHost {
     volatile Report hardware = Report.getDefaultInstance();
     /** It tells them when it connects. */
     volatile List<String> machineTypes = List.of();
+
+    volatile int level = Releases.AGENT_LEVEL;
     /** Of every guest here. */
     volatile @Nullable Layout layout;
 

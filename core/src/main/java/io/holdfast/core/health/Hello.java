@@ -14,6 +14,7 @@ import java.util.Set;
  * @param address from which it dialled; empty: unknown
  * @param machineTypes of its QEMU, such as pc-q35-7.2; none: unknown
  * @param architecture an {@link Architecture#code}, or one that only a later version knows
+ * @param level of its agent, as in {@code AgentLevels}
  */
 public record Hello(
         String bootId,
@@ -27,12 +28,13 @@ public record Hello(
         String machine,
         String address,
         Set<String> machineTypes,
-        String architecture) {
+        String architecture,
+        int level) {
     public Hello {
         machineTypes = Set.copyOf(machineTypes);
     }
 
-    /** Of an agent on x86_64 that has heard of no commit, and names no machine types. */
+    /** Of an agent on x86_64 that knows all hardware, has heard of no commit, and names no machine types. */
     public Hello(
             String bootId,
             long agentStart,
@@ -55,7 +57,8 @@ public record Hello(
                 machine,
                 address,
                 Set.of(),
-                Architecture.X86_64.code());
+                Architecture.X86_64.code(),
+                Integer.MAX_VALUE);
     }
 
     /** The same where machine and address are unknown. */
@@ -72,19 +75,23 @@ public record Hello(
 
     /** This Hello of an agent that has heard of this commit. */
     public Hello withHighestCommit(long commit) {
-        return with(commit, machineTypes, architecture);
+        return with(commit, machineTypes, architecture, level);
     }
 
     /** This Hello of an agent whose QEMU has these machines. */
     public Hello withMachineTypes(Set<String> types) {
-        return with(highestCommit, types, architecture);
+        return with(highestCommit, types, architecture, level);
     }
 
     public Hello withArchitecture(String other) {
-        return with(highestCommit, machineTypes, other);
+        return with(highestCommit, machineTypes, other, level);
     }
 
-    private Hello with(long commit, Set<String> types, String itsArchitecture) {
+    public Hello withLevel(int other) {
+        return with(highestCommit, machineTypes, architecture, other);
+    }
+
+    private Hello with(long commit, Set<String> types, String itsArchitecture, int itsLevel) {
         return new Hello(
                 bootId,
                 agentStart,
@@ -97,6 +104,7 @@ public record Hello(
                 machine,
                 address,
                 types,
-                itsArchitecture);
+                itsArchitecture,
+                itsLevel);
     }
 }

@@ -35,7 +35,7 @@ public record Waiting(Reason reason, List<String> arguments) {
         NO_CAPACITY(Message.WAIT_NO_CAPACITY),
         NO_DEVICE(Message.WAIT_NO_DEVICE),
         RULES(Message.WAIT_RULES),
-        /** Only stored records of former releases have this reason. */
+        /** Argument: the host. */
         AGENT_TOO_OLD(Message.WAIT_AGENT_TOO_OLD),
         MACHINE_VERSION(Message.WAIT_MACHINE_VERSION),
         START_FAILED_EVERYWHERE(Message.WAIT_START_FAILED_EVERYWHERE),

@@ -9,6 +9,9 @@ public final class Releases {
     /** The packages check it too: {@code packaging/debian.sh} reads this line. */
     public static final String PREVIOUS = "0.4.0";
 
+    /** What an agent of this release tells in {@code Hello.level}. The core's {@code AgentLevels} says who needs it. */
+    public static final int AGENT_LEVEL = 1;
+
     private static final Pattern RELEASE = Pattern.compile("\\d{1,9}(\\.\\d{1,9})+");
 
     private Releases() {}

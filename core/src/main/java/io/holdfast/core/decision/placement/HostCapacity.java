@@ -197,11 +197,12 @@ public final class HostCapacity {
     }
 
     /**
-     * The hosts whose QEMU lacks the VM's machine version, or that lack its site lease, and all while its key is
-     * locked. They can neither start it nor take it live.
+     * The hosts whose QEMU lacks the VM's machine version, whose agent is too old for it, or that lack its site lease,
+     * and all while its key is locked. They can neither start it nor take it live.
      */
     public static List<HostId> lackMachine(StepDraft turn, Vm vm) {
         List<HostId> result = MachineVersions.lacking(turn.health.values(), vm.hardware());
+        result.addAll(AgentLevels.lacking(turn, vm));
         if (EncryptedVms.locked(turn, vm) != null) {
             result.addAll(turn.hosts().keySet());
         }
@@ -223,6 +224,9 @@ public final class HostCapacity {
         }
         if (HomeGuard.lacksSiteLease(turn.health(host), vm)) {
             return new Waiting(Waiting.Reason.NO_SITE_LEASE, List.of(turn.name(host)));
+        }
+        if (AgentLevels.lacks(turn, vm, host)) {
+            return new Waiting(Waiting.Reason.AGENT_TOO_OLD, List.of(turn.name(host)));
         }
         return new Waiting(
                 Waiting.Reason.MACHINE_VERSION,

@@ -57,6 +57,7 @@ public final class LiveTargets {
             return why;
         }
         if (MachineVersions.lacks(turn.health(target), vm.hardware())
+                || AgentLevels.lacks(turn, vm, target)
                 || EncryptedVms.locked(turn, vm) != null
                 || HomeGuard.lacksSiteLease(turn.health(target), vm)
                 || HostCapacity.copies(turn).whyNot(vm, target) != null) {

@@ -79,7 +79,8 @@ public final class AgentReports {
                 hello.getMachine(),
                 address,
                 Set.copyOf(hello.getMachineTypesList()),
-                hello.getArchitecture().isEmpty() ? Architecture.X86_64.code() : hello.getArchitecture());
+                hello.getArchitecture().isEmpty() ? Architecture.X86_64.code() : hello.getArchitecture(),
+                hello.getLevel());
     }
 
     /** A report. */

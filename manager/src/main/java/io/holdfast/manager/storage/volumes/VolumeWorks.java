@@ -4,6 +4,8 @@ import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.RequestPreview;
+import io.holdfast.core.decision.placement.AgentLevels;
+import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -40,6 +42,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -332,7 +335,17 @@ public final class VolumeWorks {
         if (!(HostCalls.reaching(state, datastore) instanceof Host host)) {
             throw ProblemException.of(ProblemText.VOLUME_NO_HOST, volume.name(), datastore.name());
         }
-        return new LongCall(hosts, loop::state, host, command, List.of(datastore));
+        Host able = command.hasMakeSeed() && volume.encrypted() ? encryptingSeeds(state, host, datastore) : host;
+        return new LongCall(hosts, loop::state, able, command, List.of(datastore));
+    }
+
+    /** An older agent would write the seed in plain. */
+    private static Host encryptingSeeds(State state, Host chosen, Datastore datastore) {
+        return Stream.concat(Stream.of(chosen), HostCalls.allReaching(state, datastore).stream())
+                .filter(host -> state.health().get(host.id()) instanceof HostHealth health
+                        && !AgentLevels.isBelow(health, AgentLevels.FIRST))
+                .findFirst()
+                .orElseThrow(() -> VolumeText.SEED_NEEDS_UPGRADE.refusal(datastore.name()));
     }
 
     /** @throws ProblemException no host has done this work on a volume */

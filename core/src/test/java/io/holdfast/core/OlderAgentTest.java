@@ -1,0 +1,75 @@
+package io.holdfast.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.holdfast.core.inventory.GuestDevices;
+import io.holdfast.core.inventory.GuestDevices.DiskBus;
+import io.holdfast.core.inventory.GuestDevices.NicModel;
+import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.recovery.Waiting;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** During an upgrade, no agent gets a VM whose hardware it would replace in silence. */
+class OlderAgentTest {
+    private static final VmId VM = World.vm(1);
+
+    private final World world = new World(3);
+
+    private void level(int level, int... hosts) {
+        for (int host : hosts) {
+            world.feed(new Event.HostConnected(
+                    world.now(), World.host(host), world.at(host).hello().withLevel(level)));
+        }
+        world.run(1500);
+    }
+
+    private void start(DiskBus bus, NicModel card, boolean windows) {
+        Vm vm = World.machine(1).withHardware(Hardware.CLASSIC.withDevices(new GuestDevices(bus, card, windows, null)));
+        assertThat(world.request(new Request.AddVm(vm))).isNull();
+        world.until(10_000, () -> world.runningOn(VM) != null);
+        world.run(1000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IDE, VIRTIO", "VIRTIO_BLK, E1000", "SATA, RTL8139"})
+    void newHardwareStartsMigratesAndFailsOverOnlyToUpgradedHosts(DiskBus bus, NicModel card) {
+        level(0, 1, 2);
+        start(bus, card, false);
+        assertThat(world.runningOn(VM)).isEqualTo(World.host(3));
+
+        for (boolean live : new boolean[] {true, false}) {
+            assertThat(String.valueOf(world.request(new Request.MoveVm(VM, World.host(1), live))))
+                    .containsPattern("(?i)agent.too.old");
+        }
+
+        world.at(3).powerOff();
+        world.run(60_000);
+        Recovery waits = Objects.requireNonNull(world.state.recoveries().get(VM));
+        assertThat(waits.waiting()).extracting(Waiting::reason).isEqualTo(Waiting.Reason.AGENT_TOO_OLD);
+
+        level(1, 2);
+        world.until(60_000, () -> World.host(2).equals(world.runningOn(VM)));
+    }
+
+    @Test
+    void hardwareOfTheFormerReleaseRunsOnItsAgents() {
+        level(0, 1, 2, 3);
+        start(DiskBus.SATA, NicModel.E1000E, false);
+    }
+
+    @Test
+    void windowsGoesWithoutItsGenerationIdOnlyWhenNoUpgradedHostIsLeft() {
+        level(0, 1, 2);
+        start(DiskBus.SATA, NicModel.E1000E, true);
+        assertThat(world.runningOn(VM)).isEqualTo(World.host(3));
+
+        world.at(3).powerOff();
+        world.until(60_000, () -> world.runningOn(VM) != null && !World.host(3).equals(world.runningOn(VM)));
+    }
+}
