@@ -100,6 +100,16 @@ find_opentofu() {
   say "OpenTofu is missing, so the provider's tests will fail. Put tofu on the PATH, or micromamba, which fetches it."
 }
 
+# Debian has no PowerShell either.
+find_powershell() {
+  [ ! -x "$TOOLS/powershell/bin/pwsh" ] || return 0
+  if command -v micromamba >/dev/null && watched "fetching PowerShell" "$TOOLS/log/powershell.log" last_line \
+    micromamba create -y -r "$TOOLS/micromamba" -p "$TOOLS/powershell" --override-channels -c conda-forge powershell; then
+    return 0
+  fi
+  say "PowerShell is missing, so the tests of the scripts for Windows will fail. Put micromamba on the PATH, which fetches it."
+}
+
 # Debian 12 has it only in the package of Prometheus, which would start a server. So that is unpacked, not installed.
 find_promtool() {
   [ -x "$TOOLS/prometheus/usr/bin/promtool" ] || watched "fetching promtool" "$TOOLS/log/promtool.log" last_line unpack_promtool
@@ -122,7 +132,7 @@ play_story() {
   read -ra words <<<"${STORY_COMMAND[$name]}"
   if [ $# -gt 0 ]; then selectors=("$@"); else mapfile -t selectors < <(story_selectors "$name"); fi
   # Tests have no network.
-  case ${selectors[*]} in *OpenTofu*) find_opentofu ;; *Promtool*) find_promtool ;; esac
+  case ${selectors[*]} in *OpenTofu*) find_opentofu ;; *Promtool*) find_promtool ;; *WindowsRescue*) find_powershell ;; esac
   case ${selectors[*]} in *IntelWatchdog* | *IpmiDriver*)
     sh "$HOLDFAST_HOME/lab/src/main/resources/io/holdfast/lab/guest/server-kernel.sh" "$TOOLS/lab/server-kernel"
     ;;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Programs, files and passwords in one guest, by the commands of QEMU's guest agent. A guest may answer anything. */
 record GuestAgent(Hypervisor hypervisor, String uuid) {
@@ -40,6 +41,9 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
     private static final Gson JSON = new Gson();
     private static final int MAX_PART_BYTES = 512 << 10;
     private static final int SECONDS = 10;
+    /** Its first start in a guest is slow. */
+    private static final int POWERSHELL_SECONDS = 25;
+
     private static final long POLL_MILLIS = 100;
     private static final int SIGNAL_BASE = 128;
 
@@ -55,19 +59,27 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
 
     /** Starts a user's program, whose output may have any length. */
     long startLimited(GuestProgram program) throws Hypervisor.Failure {
-        try {
-            return start(program.toBuilder()
-                    .clearCommand()
-                    .addAllCommand(List.of("/bin/sh", "-c", LIMIT_OUTPUT, "sh"))
-                    .addAllCommand(program.getCommandList())
-                    .build());
-        } catch (Hypervisor.Failure failed) {
-            // Only the guest agent's own refusal shows that nothing has started. Windows has no such shell.
-            if (!String.valueOf(failed.getMessage()).contains("unable to execute QEMU agent command")) {
-                throw failed;
+        List<String> words = program.getCommandList();
+        List<String> inShell = Stream.concat(Stream.of("/bin/sh", "-c", LIMIT_OUTPUT, "sh"), words.stream())
+                .toList();
+        for (List<String> limited : List.of(inShell, WindowsScripts.limiting(words, MAX_PART_BYTES + 1))) {
+            try {
+                return start(program.toBuilder()
+                        .clearCommand()
+                        .addAllCommand(limited)
+                        .build());
+            } catch (Hypervisor.Failure failed) {
+                if (!isRefusal(failed)) {
+                    throw failed;
+                }
             }
-            return start(program);
         }
+        return start(program);
+    }
+
+    /** Only the guest agent's own refusal shows that nothing has started. */
+    private static boolean isRefusal(Hypervisor.Failure failed) {
+        return String.valueOf(failed.getMessage()).contains("unable to execute QEMU agent command");
     }
 
     private long start(GuestProgram program) throws Hypervisor.Failure {
@@ -107,9 +119,12 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
 
     /** Runs a short program, and waits for its end. */
     RescueAnswer run(String... command) throws Hypervisor.Failure, InterruptedException {
-        long process =
-                start(GuestProgram.newBuilder().addAllCommand(List.of(command)).build());
-        long deadline = System.nanoTime() + SECONDS * 1_000_000_000L;
+        return run(List.of(command), SECONDS);
+    }
+
+    private RescueAnswer run(List<String> command, int seconds) throws Hypervisor.Failure, InterruptedException {
+        long process = start(GuestProgram.newBuilder().addAllCommand(command).build());
+        long deadline = System.nanoTime() + seconds * 1_000_000_000L;
         do {
             Thread.sleep(POLL_MILLIS);
             RescueAnswer status = status(process);
@@ -117,7 +132,7 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
                 return status;
             }
         } while (System.nanoTime() - deadline < 0);
-        throw new Hypervisor.Failure(command[0] + " has not ended within " + SECONDS + " s", true, false);
+        throw new Hypervisor.Failure(command.getFirst() + " has not ended within " + seconds + " s", true, false);
     }
 
     ByteString read(GuestFilePart part) throws Hypervisor.Failure {
@@ -135,20 +150,20 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
         }
     }
 
-    /** On Linux, the parts are collected beside the file, so a copy that fails leaves that file as it was. */
+    /** The parts are collected beside the file, so a copy that fails leaves that file as it was. */
     void write(GuestFilePart part) throws Hypervisor.Failure, InterruptedException {
         String file = part.getPath();
-        if (!file.startsWith("/") || KERNEL_FILE.matcher(file).matches()) {
+        if (KERNEL_FILE.matcher(file).matches()) {
             append(file, part);
             return;
         }
         try {
             if (part.getOffset() == 0) {
-                runPrivately(BEGIN_PART, file);
+                runOnFile(file, BEGIN_PART, WindowsScripts.BEGIN_PART);
             }
             append(file + PART, part);
             if (!part.getMore()) {
-                runPrivately(END_PART, file);
+                runOnFile(file, END_PART, WindowsScripts.END_PART);
             }
         } catch (Hypervisor.Failure failed) {
             discardPart(file, failed);
@@ -159,9 +174,33 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
     /** A part that has filled the guest's disk must not stay. */
     private void discardPart(String file, Hypervisor.Failure cause) throws InterruptedException {
         try {
-            runPrivately("rm -f \"$0\"", file);
+            runOnFile(file, "rm -f \"$0\"", WindowsScripts.DISCARD_PART);
         } catch (Hypervisor.Failure stays) {
             cause.addSuppressed(stays);
+        }
+    }
+
+    private static boolean isOfWindows(String file) {
+        return !file.startsWith("/");
+    }
+
+    private void runOnFile(String file, String ofLinux, String ofWindows)
+            throws Hypervisor.Failure, InterruptedException {
+        if (!isOfWindows(file)) {
+            runPrivately(ofLinux, file);
+            return;
+        }
+        RescueAnswer ended;
+        try {
+            ended = run(WindowsScripts.onFile(ofWindows, file, file + PART), POWERSHELL_SECONDS);
+        } catch (Hypervisor.Failure failed) {
+            throw isRefusal(failed)
+                    ? new Hypervisor.Failure("it can't run PowerShell, which replaces a file safely", false, false)
+                    : failed;
+        }
+        if (ended.getExitCode() != 0) {
+            String said = WindowsScripts.reason(ended.getData().toStringUtf8());
+            throw new Hypervisor.Failure(said + ended.getErrors().toStringUtf8(), false, false);
         }
     }
 
@@ -174,7 +213,8 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
     }
 
     private void append(String path, GuestFilePart part) throws Hypervisor.Failure {
-        long handle = open(path, part.getOffset() == 0 ? "wb" : "ab");
+        // The guest agent of Windows does not know "ab".
+        long handle = open(path, part.getOffset() == 0 ? "wb" : "a");
         try {
             if (!part.getData().isEmpty()) {
                 long written = call(
@@ -184,6 +224,9 @@ record GuestAgent(Hypervisor hypervisor, String uuid) {
                 if (written != part.getData().size()) {
                     throw new Hypervisor.Failure("the guest has written only a part; is its disk full?", false, false);
                 }
+            }
+            if (isOfWindows(path) && !part.getMore()) {
+                send("guest-file-flush", Map.of("handle", handle));
             }
         } finally {
             // A full disk may show only here.

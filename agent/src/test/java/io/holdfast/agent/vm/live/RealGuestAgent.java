@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 
 /** QEMU's guest agent on a socket. In its namespaces, /etc and /boot are subfolders of the test's folder. */
 final class RealGuestAgent implements AutoCloseable {
@@ -28,12 +29,18 @@ final class RealGuestAgent implements AutoCloseable {
             printf 'root:x:0:\\nshadow:x:42:\\n' >"$0/etc/group"
             mount --bind "$0/etc" /etc
             mount --bind "$0/boot" /boot
+            cd "$0"
             PATH="$0/bin:/usr/sbin:/usr/bin" exec qemu-ga -m unix-listen -p "$0/socket" -t "$0" -f "$0/pid"
             """;
 
     /** Libvirt passes no longer text on. */
     private static final int MAX_ANSWER_BYTES = 4 << 20;
 
+    /** The guest agent of Windows knows no others. */
+    private static final Set<String> WINDOWS_MODES =
+            Set.of("r", "rb", "w", "wb", "a", "r+", "rb+", "r+b", "w+", "wb+", "w+b", "a+", "ab+", "a+b");
+
+    private volatile boolean windows;
     private final Process process;
     private final SocketChannel channel;
     private final BufferedReader answers;
@@ -66,6 +73,9 @@ final class RealGuestAgent implements AutoCloseable {
     Hypervisor hypervisor() {
         return (Hypervisor) Proxy.newProxyInstance(
                 Hypervisor.class.getClassLoader(), new Class<?>[] {Hypervisor.class}, (_, _, arguments) -> {
+                    if (windows && !WINDOWS_MODES.containsAll(modes(String.valueOf(arguments[1])))) {
+                        throw refusal("invalid file open mode");
+                    }
                     ByteBuffer line = StandardCharsets.UTF_8.encode(arguments[1] + "\n");
                     while (line.hasRemaining()) {
                         channel.write(line);
@@ -75,14 +85,27 @@ final class RealGuestAgent implements AutoCloseable {
                         throw new Hypervisor.Failure("Unable to encode message payload", false, false);
                     }
                     if (JsonParser.parseString(said).getAsJsonObject().get("error") instanceof JsonObject error) {
-                        throw new Hypervisor.Failure(
-                                "internal error: unable to execute QEMU agent command 'guest-any': "
-                                        + error.get("desc").getAsString(),
-                                false,
-                                false);
+                        throw refusal(error.get("desc").getAsString());
                     }
                     return said;
                 });
+    }
+
+    /** From now on it opens files only as that of Windows does. */
+    void playWindows() {
+        windows = true;
+    }
+
+    private static Set<String> modes(String command) {
+        JsonObject arguments = JsonParser.parseString(command).getAsJsonObject().getAsJsonObject("arguments");
+        return arguments != null && arguments.has("mode")
+                ? Set.of(arguments.get("mode").getAsString())
+                : Set.of();
+    }
+
+    private static Hypervisor.Failure refusal(String words) {
+        return new Hypervisor.Failure(
+                "internal error: unable to execute QEMU agent command 'guest-any': " + words, false, false);
     }
 
     @Override
