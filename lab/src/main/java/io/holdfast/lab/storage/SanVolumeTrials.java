@@ -162,7 +162,7 @@ final class SanVolumeTrials {
         require(!bench.datastore().equals(from) && onLun() > reverted, "the disk has not moved");
         terminal.line("  move of the stopped guest's disk, and a start in spite of a stale device");
 
-        seed(from, clone);
+        seed(trial);
         long free = free(from);
         api.delete("/volumes/" + old);
         api.delete("/volumes/" + clone);
@@ -223,14 +223,11 @@ final class SanVolumeTrials {
                 + "2>/dev/null | awk 'index($2, \"" + start + "\") == 1'";
     }
 
-    /** cloud-init's disk is a QCOW2 here, and must hold its files all the same. */
-    private void seed(String datastore, String volume) {
-        JsonNode first = api.get("/volumes/" + volume);
-        Map<String, ?> disk = Map.of(
-                "datastore", datastore,
-                "volume", first.path("file").asText(),
-                "sizeBytes", first.path("sizeBytes").asLong());
-        Map<String, ?> init = Map.of("userData", "#cloud-config\n");
+    /** cloud-init's disk is a QCOW2 here, and must hold its files all the same. Only the LUN can show that. */
+    private void seed(int trial) {
+        String mark = "# seed of trial " + trial;
+        Map<String, ?> disk = Map.of("datastore", bench.datastore(), "sizeBytes", MIB);
+        Map<String, ?> init = Map.of("userData", "#cloud-config\n" + mark + "\n");
         Api.Disk seed = new Api.Vm(api.post(
                         "/vms",
                         Map.of(
@@ -247,11 +244,9 @@ final class SanVolumeTrials {
                 .disks()
                 .get(1);
         require(seed.format().equals("qcow2"), "the seed is " + seed);
-        String id = volumeOf(seed);
-        String said = Shell.run("mtype", "-i", download(id).toString(), "::meta-data");
-        require(said.contains("seeded"), "the seed says " + said);
-        api.delete("/vms/seeded");
-        api.delete("/volumes/" + id);
+        Shell.run(
+                "sh", "-c", "tr -d '\\000' <$0 | grep -aqF \"$1\"", bench.lun().toString(), mark);
+        api.delete("/vms/seeded?disks=true");
         terminal.line("  a seed for cloud-init");
     }
 
