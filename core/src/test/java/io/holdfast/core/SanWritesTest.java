@@ -2,13 +2,20 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.decision.readiness.ReadinessCheck;
+import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.isolation.ProofAttempt;
+import io.holdfast.core.readiness.ManagerFacts;
+import io.holdfast.core.readiness.Outage;
+import io.holdfast.core.readiness.Protection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -117,5 +124,30 @@ class SanWritesTest {
         world.at(2).powerOff();
         assertThat(millisFromProofToNextRun()).isGreaterThanOrEqualTo(BOUND);
         assertThat(world.at(2).lockedOut).isTrue();
+    }
+
+    @Test
+    void noPreviewCountsOnALockOutThatIsKnownToFail() {
+        Datastore store = world.state.datastores().get(FakeHost.STORE);
+        assertThat(world.request(new Request.ChangeDatastore(new Datastore(
+                        store.id(), store.name(), store.location(), Datastore.SCSI_DRIVER, false, (int) BOUND))))
+                .isNull();
+        world.run(5000);
+        Outage powerCut = new Outage(List.of(host.id), Outage.Plane.POWER, "", false, false);
+
+        for (boolean works : List.of(true, false)) {
+            var ofHost =
+                    new ManagerFacts.OfHost(null, null, null, null, List.of(), works ? Set.of() : Set.of(store.id()));
+            var facts = new ManagerFacts(
+                    "test", new ManagerFacts.Pair(true, true), Set.of(), null, null, null, Map.of(host.id, ofHost));
+            assertThat(new WhatIf(world.state, world.now(), facts)
+                            .play(powerCut)
+                            .vms())
+                    .isNotEmpty()
+                    .allMatch(each -> (each.to() != null) == works);
+            assertThat(ReadinessCheck.of(world.state, world.now(), facts).vms().get(vm))
+                    .extracting(Protection::holds)
+                    .isEqualTo(works);
+        }
     }
 }

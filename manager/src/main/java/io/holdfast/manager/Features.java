@@ -125,7 +125,7 @@ record Features(
         RenewalFeature.add(frame, renewal);
         EncryptionFeature.add(frame, lockedKeys, leading::offer);
         ClustersFeature.add(frame, leading::createCluster);
-        CephWatch ceph = DatastoresFeature.add(frame);
+        CephWatch ceph = DatastoresFeature.add(frame, readiness);
         Profiles profiles = new Profiles(frame);
         HostsFeature.add(frame, monitor, arbiter, ceph, authority, advertised, profiles::requireNotChanging);
         ProfileRoutes.add(frame, profiles, ceph, management, leading::handOver);

@@ -119,6 +119,9 @@ class SanRoutesTest {
                 .singleElement()
                 .satisfies(alarm -> assertThat(alarm.arguments())
                         .contains(List.copyOf(state.hosts().values()).getLast().name()));
+        assertThat(state.hosts().keySet())
+                .filteredOn(host -> watch.cannotLockOut(host).contains(store.id()))
+                .containsExactly(state.hosts().lastKey());
         watch.seen(state, store, new HostCalls.Work.Done(answer.build()));
         assertThat(watch.alarms()).isEmpty();
     }

@@ -1,6 +1,7 @@
 package io.holdfast.core.readiness;
 
 import io.holdfast.core.health.PowerState;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.stretch.VoteSites;
 import java.util.List;
@@ -53,18 +54,21 @@ public record ManagerFacts(
      * @param clockAheadMillis how far its clock is ahead of the manager's; negative: behind
      * @param certificateDays until the certificate of its agent ends
      * @param disk with the state of its agent
+     * @param noLockOut the SANs that could not lock it out now
      */
     public record OfHost(
             @Nullable PowerAnswer power,
             @Nullable Long clockAheadMillis,
             @Nullable Long certificateDays,
             @Nullable DiskSpace disk,
-            List<Pause> pauses) {
+            List<Pause> pauses,
+            Set<DatastoreId> noLockOut) {
         /** Nothing is known. */
         public static final OfHost NOTHING = new OfHost(null, null, null, null);
 
         public OfHost {
             pauses = List.copyOf(pauses);
+            noLockOut = Set.copyOf(noLockOut);
         }
 
         /** Of a host without bonds and without a SAN. */
@@ -73,7 +77,7 @@ public record ManagerFacts(
                 @Nullable Long clockAheadMillis,
                 @Nullable Long certificateDays,
                 @Nullable DiskSpace disk) {
-            this(power, clockAheadMillis, certificateDays, disk, List.of());
+            this(power, clockAheadMillis, certificateDays, disk, List.of(), Set.of());
         }
     }
 

@@ -83,7 +83,9 @@ final class FailureAhead {
 
     private boolean expiryWouldCount(DatastoreId id) {
         Datastore datastore = turn.datastores().get(id);
-        boolean proves = datastore != null && (datastore.expiryProves() || datastore.lockOutDriver() != null);
+        boolean lockOutFails = facts.of(host.id()).noLockOut().contains(id);
+        boolean proves =
+                datastore != null && (datastore.expiryProves() || (datastore.lockOutDriver() != null && !lockOutFails));
         return proves && isHeld(id) && isReadByOthers(id);
     }
 

@@ -212,8 +212,11 @@ final class PlayedCluster {
                 yield new Event.PowerOffDone(now, id, off.operation(), host != null, "");
             }
             case Command.PowerOn ignored -> null;
-            case Command.LockOut lock ->
-                new Event.LockOutDone(now, id, lock.datastore().id(), lock.operation(), true, false, "");
+            case Command.LockOut lock -> {
+                DatastoreId datastore = lock.datastore().id();
+                boolean works = !facts.of(id).noLockOut().contains(datastore);
+                yield new Event.LockOutDone(now, id, datastore, lock.operation(), works, false, "");
+            }
             case Command.LetIn let ->
                 new Event.LetInDone(now, id, let.datastore().id(), let.operation(), true, "");
         };

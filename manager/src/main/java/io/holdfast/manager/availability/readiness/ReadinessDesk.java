@@ -88,6 +88,7 @@ public final class ReadinessDesk {
     private final Map<ClusterId, HostFailures> planned = new ConcurrentHashMap<>();
     private final List<Function<State, List<Check>>> sources = new CopyOnWriteArrayList<>();
     private volatile Function<DatastoreId, Optional<PoolFacts>> pools = datastore -> Optional.empty();
+    private volatile Function<HostId, Set<DatastoreId>> noLockOut = _ -> Set.of();
 
     /**
      * Where the facts come from.
@@ -132,6 +133,11 @@ public final class ReadinessDesk {
     /** Names the source of what each Ceph pool has told. */
     public void judgePoolsBy(Function<DatastoreId, Optional<PoolFacts>> told) {
         pools = told;
+    }
+
+    /** Names the source of which SANs could not lock a host out. */
+    public void judgeLockOutsBy(Function<HostId, Set<DatastoreId>> failing) {
+        noLockOut = failing;
     }
 
     /** Begins to judge. */
@@ -253,7 +259,8 @@ public final class ReadinessDesk {
                             parts.hosts().aheadMillis(host),
                             days(wall, parts.hosts().certificateEnds(host)),
                             parts.hosts().disk(host),
-                            parts.hosts().pauses(host, state.datastores().values())));
+                            parts.hosts().pauses(host, state.datastores().values()),
+                            noLockOut.apply(host)));
         }
         return new ManagerFacts(
                 parts.version(),

@@ -7,6 +7,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.frame.work.Jobs;
 import io.holdfast.manager.frame.work.Workers;
@@ -22,9 +23,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Has a host read which hosts each reserved SAN could lock out, while this manager leads. Nothing is decided by it. */
+/** Has a host read which hosts each reserved SAN could lock out, while this manager leads. No proof relies on it. */
 public final class SanWatch {
     private static final long PERIOD_SECONDS = 10;
 
@@ -119,6 +121,15 @@ public final class SanWatch {
                 .map(Sight::alarm)
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    /** The SANs whose alarm stands, and that could not lock this host out. */
+    public synchronized Set<DatastoreId> cannotLockOut(HostId host) {
+        return sights.entrySet().stream()
+                .filter(each -> each.getValue().alarm() != null
+                        && !each.getValue().ready().contains(host.value()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** Adds {@code canBeLockedOut} to each host in the view of a reserved datastore. */
