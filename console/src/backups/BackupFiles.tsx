@@ -10,7 +10,8 @@ type Disk = { repository: string; backup: string; disk: string };
 type Props = { repository: string; backup: Schemas["VmBackup"]; subject: string };
 
 /** The disks that may leave a backup without their VM. That of cloud-init holds its secrets. */
-export const singleDisks = (backup: Schemas["VmBackup"]) => backup.disks.map(({ id }) => id).filter((id) => id !== "seed");
+export const singleDisks = (backup: Schemas["VmBackup"]) =>
+  backup.disks.map(({ id }) => id).filter((id) => id !== "seed");
 
 /** A button that opens a disk of a backup, and then shows its files. */
 export function BackupFiles({ repository, backup, subject }: Props) {

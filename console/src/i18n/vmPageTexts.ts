@@ -119,7 +119,8 @@ export const vmPageEn = {
     anotherHost: "another host",
   },
   vmDelete: {
-    means: "This can't be undone. The settings and the keys in the TPM are lost. Snapshots go with the disks. Backups stay.",
+    means:
+      "This can't be undone. The settings and the keys in the TPM are lost. Snapshots go with the disks. Backups stay.",
     replicated:
       "Recovery plan {{plans}} keeps the replica at the standby site, and raises an alarm until you take the VM out of the plan or recover it there.",
     meansKept: "This can't be undone. The settings are lost. Snapshots go with the disks. Backups stay.",
