@@ -23,6 +23,7 @@ import io.holdfast.manager.frame.http.RestServer;
 import io.holdfast.manager.frame.http.WebPort;
 import io.holdfast.manager.frame.leadership.Leading;
 import io.holdfast.manager.frame.leadership.SupervisorWatch;
+import io.holdfast.manager.frame.link.SanWatch;
 import io.holdfast.manager.frame.tasks.rest.TaskRoutes;
 import io.holdfast.manager.frame.view.DatabaseWatch;
 import io.holdfast.manager.frame.view.PowerMonitor;
@@ -125,7 +126,8 @@ record Features(
         RenewalFeature.add(frame, renewal);
         EncryptionFeature.add(frame, lockedKeys, leading::offer);
         ClustersFeature.add(frame, leading::createCluster);
-        CephWatch ceph = DatastoresFeature.add(frame, readiness);
+        SanWatch san = new SanWatch(frame::wallMillis, frame.alarms()::tell);
+        CephWatch ceph = DatastoresFeature.add(frame, san);
         Profiles profiles = new Profiles(frame);
         HostsFeature.add(frame, monitor, arbiter, ceph, authority, advertised, profiles::requireNotChanging);
         ProfileRoutes.add(frame, profiles, ceph, management, leading::handOver);
@@ -187,6 +189,7 @@ record Features(
                 () -> Stream.concat(backups.queue().beingBackedUp().stream(), exports.beingRead().stream())
                         .collect(Collectors.toSet());
         readiness.judgePoolsBy(ceph::facts);
+        readiness.judgeLockOutsBy(san::cannotLockOut);
         readiness.judgeBy(ceph::checks);
         ReadinessFeature.add(frame, readiness, performance, beingRead, settings.state());
         if (settings.hostBackups()) {

@@ -1,6 +1,5 @@
 package io.holdfast.manager.storage.datastores;
 
-import io.holdfast.manager.availability.readiness.ReadinessDesk;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.link.CephRequests;
 import io.holdfast.manager.frame.link.SanRequests;
@@ -12,7 +11,7 @@ import io.holdfast.manager.storage.ceph.CephWatch;
 public final class DatastoresFeature {
     private DatastoresFeature() {}
 
-    public static CephWatch add(Frame frame, ReadinessDesk readiness) {
+    public static CephWatch add(Frame frame, SanWatch san) {
         CephWatch ceph = new CephWatch(
                 frame.clusters(), new CephRequests(frame.calls()), frame::wallMillis, frame.alarms()::tell);
         ceph.start(frame.workers());
@@ -23,10 +22,8 @@ public final class DatastoresFeature {
                         frame.workers(),
                         frame.alarms().standing())
                 .start();
-        SanWatch san = new SanWatch(frame::wallMillis, frame.alarms()::tell);
         san.start(frame.workers(), frame.clusters()::states, new SanRequests(frame.calls()));
         frame.alarms().add(san::alarms);
-        readiness.judgeLockOutsBy(san::cannotLockOut);
         new ReservationTrials(frame.clusters(), frame.calls()).start(frame.workers());
         frame.serve(new DatastoreRoutes(
                         frame.clusters(),
