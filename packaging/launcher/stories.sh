@@ -107,7 +107,7 @@ find_powershell() {
     micromamba create -y -r "$TOOLS/micromamba" -p "$TOOLS/powershell" --override-channels -c conda-forge powershell; then
     return 0
   fi
-  say "PowerShell is missing, so the tests of the scripts for Windows will fail. Put micromamba on the PATH, which fetches it."
+  say "PowerShell is missing, so the tests for Windows will fail. Put micromamba on the PATH, which fetches it."
 }
 
 # Debian 12 has it only in the package of Prometheus, which would start a server. So that is unpacked, not installed.

@@ -18,7 +18,8 @@ final class WindowsScripts {
               $found = @(Get-Command -CommandType Application -Name $program -ErrorAction SilentlyContinue);
               if ($found) { $program = $found[0].Path }
             };
-            if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage' -or $PSVersionTable.PSVersion.Major -lt 4) {
+            if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage' -or
+                $PSVersionTable.PSVersion.Major -lt 4) {
               $more = @{}; if ($line) { $more = @{ArgumentList = $line} };
               exit (Start-Process -FilePath $program @more -NoNewWindow -Wait -PassThru).ExitCode
             };

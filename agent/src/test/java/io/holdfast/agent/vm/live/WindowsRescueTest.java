@@ -50,8 +50,10 @@ class WindowsRescueTest {
     void start() throws IOException {
         guest = new RealGuestAgent(folder);
         guest.playWindows();
-        String prepare =
-                "mkdir drive && ln -s drive C: && mount -t tmpfs -o size=64k none drive && mount --bind /dev/null /bin/sh";
+        String prepare = """
+                mkdir drive && ln -s drive C: && mount -t tmpfs -o size=64k none drive &&
+                mount --bind /dev/null /bin/sh
+                """;
         assertThat(run("", "bash", "-c", prepare).getExitCode()).isZero();
     }
 
