@@ -2553,6 +2553,7 @@ paths:
                 datastore: {type: string, description: 'Name or id, in that cluster. Default: the one with the most free space'}
                 networks: {type: array, items: {type: string}, description: 'FORMER=NEW for each network that has another name there'}
                 discardMemory: {type: boolean, default: false, description: Snapshots with memory keep only their disks}
+                withPartners: {type: boolean, default: false, description: 'The same task also migrates the `partners` of the preview. Without it, a VM that has partners is refused'}
             examples:
               plain: {value: {cluster: gen2}}
       responses:
@@ -2569,6 +2570,7 @@ paths:
         - {name: datastore, in: query, required: false, description: 'Name or id, in that cluster', schema: {type: string}}
         - {name: networks, in: query, required: false, description: 'FORMER=NEW, separated by commas', schema: {type: string}}
         - {name: discardMemory, in: query, required: false, schema: {type: boolean, default: false}}
+        - {name: withPartners, in: query, required: false, description: Judges the VM together with its partners, schema: {type: boolean, default: false}}
       responses:
         '200': {description: The preview, content: {application/json: {schema: {$ref: '#/components/schemas/ClusterChangePreview'}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -7275,11 +7277,12 @@ components:
         refusal: {$ref: '#/components/schemas/Text'}
     ClusterChangePreview:
       type: object
-      required: [cluster, restarts, blockers]
+      required: [cluster, restarts, partners, blockers]
       properties:
         cluster: {$ref: '#/components/schemas/Reference'}
         datastore: {$ref: '#/components/schemas/Reference', description: 'Takes the disks. Absent: none can'}
         restarts: {type: boolean, description: 'The guest is shut down once, and started in the other cluster'}
+        partners: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'The VMs that placement rules, services and recovery plans tie to it. They migrate only together'}
         blockers: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Empty: the migration can begin'}
     MoveTargets:
       type: object

@@ -6,9 +6,11 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Words;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -51,14 +53,41 @@ public final class VmClusterChange {
                 .datastore(datastore)
                 .networks(networks)
                 .discardMemory(discardsMemory);
-        return set.run(name -> preview(set.session(), name, target), name -> {
-            String answer =
-                    set.session().api().post(ApiClient.path("vms", name, "actions", "change-cluster"), body.json());
+        // One task takes a VM and its partners, so theirs is the same answer.
+        Map<String, String> answers = new HashMap<>();
+        return set.run(name -> preview(set, name, target), name -> {
+            String answer = answers.get(name);
+            if (answer == null) {
+                List<String> partners = set.several() ? partnersIn(set, ask(set.session(), name, target, false)) : List.of();
+                answer = set.session()
+                        .api()
+                        .post(
+                                ApiClient.path("vms", name, "actions", "change-cluster"),
+                                body.withPartners(!partners.isEmpty()).json());
+                for (String partner : partners) {
+                    answers.put(partner, answer);
+                }
+            }
             return set.confirmOrAwait(answer, "vm.changesCluster", name, target);
         });
     }
 
-    private VmSet.Verdict preview(Session session, String name, String target) {
+    /** The partners as the set calls them; empty unless it has them all. */
+    private static List<String> partnersIn(VmSet set, Api.ClusterChangePreview found) {
+        List<String> names = new ArrayList<>();
+        for (Api.Reference partner : found.partners()) {
+            List<String> known = Stream.of(partner.id(), partner.name(), partner.displayName())
+                    .filter(set::has)
+                    .toList();
+            if (known.isEmpty()) {
+                return List.of();
+            }
+            names.addAll(known);
+        }
+        return names;
+    }
+
+    private Api.ClusterChangePreview ask(Session session, String name, String target, boolean withPartners) {
         Map<String, String> query = new LinkedHashMap<>(Map.of("cluster", target));
         if (datastore != null) {
             query.put("datastore", datastore);
@@ -67,10 +96,17 @@ public final class VmClusterChange {
             query.put("networks", String.join(",", networks));
         }
         query.put("discardMemory", String.valueOf(discardsMemory));
-        Api.ClusterChangePreview found = session.api()
+        query.put("withPartners", String.valueOf(withPartners));
+        return session.api()
                 .read(
                         ApiClient.query(ApiClient.path("vms", name, "cluster-change"), query),
                         Api.ClusterChangePreview::new);
+    }
+
+    private VmSet.Verdict preview(VmSet set, String name, String target) {
+        Session session = set.session();
+        Api.ClusterChangePreview alone = ask(session, name, target, false);
+        Api.ClusterChangePreview found = partnersIn(set, alone).isEmpty() ? alone : ask(session, name, target, true);
         Words words = session.words();
         if (!found.blockers().isEmpty()) {
             return new VmSet.Verdict(
@@ -81,6 +117,11 @@ public final class VmClusterChange {
         String note = words.of(
                 found.restarts() ? "vm.changeRestarts" : "vm.changeOff",
                 found.datastore().name());
-        return new VmSet.Verdict(Api.VmOperation.VERDICT_ALLOWED, List.of(note), found.json());
+        List<String> notes = new ArrayList<>(List.of(note));
+        if (!found.partners().isEmpty()) {
+            List<String> partners = found.partners().stream().map(Api.Reference::name).toList();
+            notes.add(words.of("vm.changeTogether", String.join(" ", partners)));
+        }
+        return new VmSet.Verdict(Api.VmOperation.VERDICT_ALLOWED, notes, found.json());
     }
 }

@@ -59,6 +59,11 @@ public final class VmSet {
         return names.size() > 1;
     }
 
+    /** Whether it calls one of its VMs so. */
+    boolean has(String name) {
+        return names.contains(name);
+    }
+
     private void requireAny(String key, Object... arguments) {
         if (names.isEmpty()) {
             Words words = session.words();

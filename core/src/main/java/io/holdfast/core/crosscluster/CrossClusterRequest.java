@@ -11,8 +11,16 @@ import java.util.List;
  * stored in one transaction (safety argument, "Between clusters").
  */
 public sealed interface CrossClusterRequest {
-    /** @param discardsMemory snapshots may lose their saved memory */
-    record Begin(VmId vm, String attempt, String cluster, boolean discardsMemory) implements CrossClusterRequest {}
+    /**
+     * @param discardsMemory snapshots may lose their saved memory
+     * @param together all VMs of the hand-over, this one included; empty: it has no ties, and goes alone
+     */
+    record Begin(VmId vm, String attempt, String cluster, boolean discardsMemory, List<VmId> together)
+            implements CrossClusterRequest {
+        public Begin {
+            together = List.copyOf(together);
+        }
+    }
 
     /** Shuts the guest down, if it is to run. */
     record Stop(VmId vm, String attempt) implements CrossClusterRequest {}
@@ -41,6 +49,16 @@ public sealed interface CrossClusterRequest {
             implements CrossClusterRequest {
         public Receive {
             copies = List.copyOf(copies);
+        }
+    }
+
+    /** Frees sealed VMs of their ties, just before their release. */
+    record ReleaseTies(Ties ties) implements CrossClusterRequest {}
+
+    /** Ties them again just after their receipt, and starts those that are to run. */
+    record ReceiveTies(Ties ties, List<VmId> starts) implements CrossClusterRequest {
+        public ReceiveTies {
+            starts = List.copyOf(starts);
         }
     }
 

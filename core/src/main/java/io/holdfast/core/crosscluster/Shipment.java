@@ -60,6 +60,11 @@ public record Shipment(
         return volumes.stream().filter(volume -> volume.is(disk)).findFirst().orElse(null);
     }
 
+    public Shipment withoutReplication() {
+        return new Shipment(
+                cluster, vm.withReplica(null), snapshots, plan, placement, fence, volumes, portGroups, filters, starts);
+    }
+
     public Shipment withoutStart() {
         return new Shipment(cluster, vm, snapshots, plan, placement, fence, volumes, portGroups, filters, false);
     }

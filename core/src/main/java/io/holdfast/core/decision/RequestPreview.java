@@ -17,6 +17,7 @@ import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.request.Requests;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import java.util.List;
 import java.util.Set;
@@ -43,8 +44,8 @@ public final class RequestPreview {
     }
 
     /** See {@link Departures#findBlockers}. */
-    public static List<Rejected> departureBlockers(State source, Vm vm, boolean discardsMemory) {
-        return Departures.findBlockers(draft(source), vm, discardsMemory);
+    public static List<Rejected> departureBlockers(State source, Vm vm, boolean discardsMemory, List<VmId> together) {
+        return Departures.findBlockers(draft(source), vm, discardsMemory, together);
     }
 
     /** See {@link Arrivals#findBlockers}. */

@@ -79,7 +79,7 @@ final class MovePlayer {
                 handOver(shipment);
             }
         } else if (departure == null || !departure.attempt().equals(attempt)) {
-            source.ask(new CrossClusterRequest.Begin(vm, attempt, target.label, false));
+            source.ask(new CrossClusterRequest.Begin(vm, attempt, target.label, false, List.of()));
         } else if (departure.stage() == Departure.Stage.SEALED) {
             sealedMillis = millis;
             copies.forEach(copy -> target.contents.put(

@@ -37,6 +37,7 @@ import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,10 @@ public final class Arrivals {
             }
         }
         for (Nic nic : vm.nics()) {
+            // The plan and the peer site know the network by its name.
+            if (vm.replica() != null && !destination.network(nic.network()).equals(nic.network())) {
+                found.add(blocked(vm.name(), Phrase.ARRIVAL_PLAN_NETWORK, cluster, nic.network()));
+            }
             if (MacAddresses.otherOwner(turn, vm, nic.mac()) instanceof Vm other) {
                 found.add(blocked(vm.name(), Phrase.ARRIVAL_MAC_TAKEN, cluster, other.name(), nic.mac()));
             }
@@ -125,7 +130,7 @@ public final class Arrivals {
                 return refused;
             }
         }
-        return shipment.starts() ? start(turn, turn.vm(id), nested) : null;
+        return shipment.starts() ? start(turn, List.of(id), nested) : null;
     }
 
     /** The volume takes over the name and the id of its original, as after a storage migration. */
@@ -150,25 +155,34 @@ public final class Arrivals {
         }
     }
 
-    /** A VM that could not start here stays in its cluster. */
-    private static @Nullable Rejected start(StepDraft turn, Vm vm, Nested nested) {
-        if (turn.haFrozen()) {
-            return Rejected.frozen(vm.name());
+    /** VMs that could not all start here stay in their cluster. */
+    static @Nullable Rejected start(StepDraft turn, List<VmId> ids, Nested nested) {
+        List<Vm> vms = ids.stream().map(turn::vm).toList();
+        for (Vm vm : vms) {
+            if (turn.haFrozen()) {
+                return Rejected.frozen(vm.name());
+            }
+            if (PlannedEnds.held(turn, vm) instanceof Waiting why) {
+                return noStart(turn, vm, why);
+            }
         }
-        Waiting why = PlannedEnds.held(turn, vm);
-        if (why == null) {
-            PlanProblem problem = RestartPlanning.problem(turn, List.of(RestartPlanning.startDemand(turn, vm, null)));
-            why = Planner.plan(problem).refused().get(vm.id()) instanceof Waiting noHost
-                    ? RestartPlanning.whyNotStarted(turn, vm.id(), noHost)
-                    : null;
+        PlanProblem problem = RestartPlanning.problem(
+                turn, vms.stream().map(vm -> RestartPlanning.startDemand(turn, vm, null)).toList());
+        Map<VmId, Waiting> refused = Planner.plan(problem).refused();
+        for (Vm vm : vms) {
+            if (refused.get(vm.id()) instanceof Waiting noHost) {
+                return noStart(turn, vm, RestartPlanning.whyNotStarted(turn, vm.id(), noHost));
+            }
         }
-        return why == null
-                ? nested.apply(new Request.StartVm(vm.id()))
-                : notYet(
-                        vm.name(),
-                        Phrase.ARRIVAL_NO_START,
-                        turn.cluster().name(),
-                        why.reason().message().asArgument(why.arguments()));
+        return nested.applyAll(ids.stream().map(Request.StartVm::new).toList());
+    }
+
+    private static Rejected noStart(StepDraft turn, Vm vm, Waiting why) {
+        return notYet(
+                vm.name(),
+                Phrase.ARRIVAL_NO_START,
+                turn.cluster().name(),
+                why.reason().message().asArgument(why.arguments()));
     }
 
     private static Vm relocate(StepDraft turn, CrossClusterRequest.Receive receive) {

@@ -7,6 +7,7 @@ import io.holdfast.core.crosscluster.CrossClusterRequest;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.text.Wording;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the steps of a migration between two clusters (docs/decisions/cross-cluster.md). */
@@ -17,6 +18,16 @@ public final class CrossClusterSteps {
     public interface Nested {
         @Nullable
         Rejected apply(Request request);
+
+        /** Stops at the first refusal. */
+        default @Nullable Rejected applyAll(List<? extends Request> requests) {
+            for (Request request : requests) {
+                if (apply(request) instanceof Rejected refused) {
+                    return refused;
+                }
+            }
+            return null;
+        }
     }
 
     public static @Nullable Rejected apply(StepDraft turn, CrossClusterRequest request, Nested nested) {
@@ -27,6 +38,8 @@ public final class CrossClusterSteps {
             case CrossClusterRequest.Cancel cancel -> Departures.cancel(turn, cancel.vm(), nested);
             case CrossClusterRequest.Release release -> Departures.release(turn, release, nested);
             case CrossClusterRequest.Receive receive -> Arrivals.receive(turn, receive, nested);
+            case CrossClusterRequest.ReleaseTies release -> TieHandOver.release(turn, release.ties(), nested);
+            case CrossClusterRequest.ReceiveTies receive -> TieHandOver.receive(turn, receive, nested);
             case CrossClusterRequest.ReleaseHost release -> HostHandOver.release(turn, release.host(), nested);
             case CrossClusterRequest.ReceiveHost receive -> HostHandOver.receive(turn, receive, nested);
         };

@@ -18,12 +18,10 @@ import io.holdfast.core.decision.operations.OperationTable;
 import io.holdfast.core.decision.operations.VmCondition;
 import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.decision.recovery.GuestFences;
-import io.holdfast.core.guests.Service;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.PortGroup;
 import io.holdfast.core.inventory.RequestedState;
-import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
@@ -87,30 +85,19 @@ public final class Departures {
                 .toList();
     }
 
-    /** Finds all that keeps a VM in its cluster, whatever the target is. */
-    public static List<Rejected> findBlockers(StepDraft turn, Vm vm, boolean discardsMemory) {
+    /**
+     * Finds all that keeps a VM in its cluster, whatever the target is.
+     *
+     * @param together see {@link Partners#findBlockers}
+     */
+    public static List<Rejected> findBlockers(StepDraft turn, Vm vm, boolean discardsMemory, List<VmId> together) {
         List<Rejected> found = new ArrayList<>();
         for (VmCondition condition : VmCondition.values()) {
             if (OperationTable.refusalBy(turn, VmOperation.CLUSTER_MIGRATION, vm, condition) instanceof Rejected no) {
                 found.add(no);
             }
         }
-        for (Rule rule : turn.rules().values()) {
-            if (rule.vms().contains(vm.id())) {
-                found.add(Rejected.reject(
-                        Rejected.Code.CONFLICT,
-                        "vm",
-                        Refusal.REJECT_VM_IN_RULE,
-                        vm.name(),
-                        rule.id().value()));
-            }
-        }
-        for (Service service : turn.stored().services().values()) {
-            if (service.member(vm.id()) != null) {
-                found.add(Rejected.reject(
-                        Rejected.Code.CONFLICT, "vm", Refusal.REJECT_VM_IN_SERVICE, vm.name(), service.name()));
-            }
-        }
+        found.addAll(Partners.findBlockers(turn.stored(), vm, together));
         if (vm.requested() != RequestedState.STARTED
                 && turn.live(vm.id()) != null
                 && turn.alarmed(Message.ALARM_SHUTDOWN_IGNORED, vm.id().value())) {
@@ -152,7 +139,7 @@ public final class Departures {
         if (!(turn.vms().get(begin.vm()) instanceof Vm vm)) {
             return Rejected.unknown(begin.vm());
         }
-        List<Rejected> blockers = findBlockers(turn, vm, begin.discardsMemory());
+        List<Rejected> blockers = findBlockers(turn, vm, begin.discardsMemory(), begin.together());
         if (!blockers.isEmpty()) {
             return blockers.getFirst();
         }
@@ -243,7 +230,7 @@ public final class Departures {
             return overtaken(turn, id);
         }
         turn.change(new Change.RemoveDeparture(id));
-        List<Rejected> blockers = findBlockers(turn, vm, true);
+        List<Rejected> blockers = findBlockers(turn, vm, true, List.of());
         if (!blockers.isEmpty()) {
             return blockers.getFirst();
         }
@@ -259,10 +246,13 @@ public final class Departures {
         return refused;
     }
 
-    /** Only a run writes to a VM's disks. So without a later run, these copies hold all that the VM has. */
+    /**
+     * Only a run writes to a VM's disks. So without a later run, these copies hold all that the VM has. Its part in a
+     * recovery plan has gone with its ties by now.
+     */
     private static boolean isComplete(CrossClusterRequest.Release release, Shipment present) {
         List<Disk> originals = release.copies().stream().map(DiskCopy::original).toList();
-        return present.equals(release.shipment())
+        return present.equals(release.shipment().withoutReplication())
                 && originals.equals(present.disks())
                 && present.snapshots().stream()
                         .allMatch(each -> release.copied().contains(each.id()));

@@ -94,7 +94,7 @@ final class TraitRules {
             case ADD_ENCRYPTED_DISK -> REFUSE.when(PLAIN);
             case ADD_SHARED_DISK -> refuse(Reasons::hasCopies);
             case ADD_DEVICE -> refuse(Reasons::deviceAndReplica);
-            case CLUSTER_MIGRATION -> because(Phrase.VM_PLAN_IN_ONE_CLUSTER);
+            case CLUSTER_MIGRATION -> DEPENDS;
             case RESTART, COLD_MIGRATION -> refuse(Reasons::awaitsHome).when(AWAITS_HOME);
             case START, STOP, RESET, SUSPEND, LIVE_MIGRATION, SNAPSHOT -> ALLOW;
             case MEMORY_SNAPSHOT, SNAPSHOT_PLAN, DELETE_SNAPSHOT, REVERT, CLONE, TEMPLATE, OVA_EXPORT, BACKUP -> ALLOW;

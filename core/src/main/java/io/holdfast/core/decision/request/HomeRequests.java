@@ -3,6 +3,8 @@ package io.holdfast.core.decision.request;
 import io.holdfast.core.About;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.crosscluster.Departure;
+import io.holdfast.core.decision.crosscluster.Departures;
 import io.holdfast.core.decision.placement.HomeGuard;
 import io.holdfast.core.decision.recovery.DiskWork;
 import io.holdfast.core.decision.recovery.GuestFences;
@@ -132,6 +134,10 @@ final class HomeRequests {
             if (!GuestFences.of(turn, vm.id()).strays().isEmpty()) {
                 return refuse(home, Phrase.PLAN_VM_MAY_RUN, vm.name());
             }
+            if (turn.stored().departures().get(vm.id()) instanceof Departure departure) {
+                return Rejected.reject(
+                        Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_LEAVES, vm.name(), departure.cluster());
+            }
             if (turn.stored().suspended().containsKey(vm.id())) {
                 return Rejected.reject(Rejected.Code.NOT_NOW, "vm", Refusal.REJECT_VM_SUSPENDED, vm.name());
             }
@@ -185,6 +191,7 @@ final class HomeRequests {
 
     /** For a VM that has just become a replica. */
     static void endGuest(StepDraft turn, VmId vm) {
+        Departures.forget(turn, vm);
         GuestFences.reorder(turn, vm, null);
         if (turn.live(vm) == null) {
             DiskWork.forget(turn, vm);

@@ -183,6 +183,10 @@ record RequestText(Phrase what, String subject, About about) {
                         sent.vm().name() + " (" + sent.cluster() + " → "
                                 + turn.cluster().name() + ")",
                         About.of(sent.vm().id()));
+            case CrossClusterRequest.ReleaseTies release ->
+                of(turn, Phrase.DID_RELEASE_TIES, release.ties().vms().getFirst());
+            case CrossClusterRequest.ReceiveTies receive ->
+                of(turn, Phrase.DID_RECEIVE_TIES, receive.ties().vms().getFirst());
             case CrossClusterRequest.ReleaseHost(Host host) ->
                 new RequestText(Phrase.DID_RELEASE_TO_CLUSTER, host.name(), About.of(host.id()));
             case CrossClusterRequest.ReceiveHost receive ->

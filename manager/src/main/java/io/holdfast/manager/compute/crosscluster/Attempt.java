@@ -8,12 +8,15 @@ import io.holdfast.core.crosscluster.CrossClusterRequest;
 import io.holdfast.core.crosscluster.Departure;
 import io.holdfast.core.crosscluster.DiskCopy;
 import io.holdfast.core.crosscluster.Shipment;
+import io.holdfast.core.crosscluster.Ties;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.decision.crosscluster.Departures;
+import io.holdfast.core.decision.crosscluster.Partners;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
@@ -31,16 +34,21 @@ import io.holdfast.manager.frame.tasks.TaskText;
 import io.holdfast.manager.storage.volumes.SnapshotWorks;
 import io.holdfast.manager.storage.volumes.VolumesFeature;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * One try to take a VM to another cluster: it copies, shuts the guest down, copies the rest, and hands the VM over. It
- * lives in one process. What a try leaves behind, {@link Leftovers} takes back.
+ * One try to take the VMs of an order to another cluster: it copies, shuts the guests down, copies the rest, and hands
+ * all VMs over at once. It lives in one process. What a try leaves behind, {@link Leftovers} takes back.
  */
 final class Attempt implements DiskTransfer.Watch, AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(200);
@@ -70,7 +78,10 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
     private final ClusterLoop source;
     private final ClusterLoop target;
     private final long epoch;
-    private final List<DiskTransfer> transfers = new CopyOnWriteArrayList<>();
+    private final Map<VmId, List<DiskTransfer>> transfers = new ConcurrentHashMap<>();
+
+    /** The snapshots that the copies of each VM hold. */
+    private final Map<VmId, List<SnapshotId>> copied = new ConcurrentHashMap<>();
 
     private volatile Progress progress = Progress.running(TaskText.PREPARING.of());
     private volatile long heardNanos;
@@ -99,33 +110,50 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         return stoppedGuest;
     }
 
-    /** Returns when the target has the VM. */
+    /** Returns when the target has the VMs. */
     void run() throws InterruptedException {
         begin();
-        copyAhead();
-        stop();
-        List<Snapshot> snapshots = readySnapshots();
-        copy(CrossClusterText.COPYING_REST, snapshots, _ -> true);
+        // Those that are off go first, so that no guest is down while whole disks are copied.
+        List<VmId> running = order.vms().stream().filter(this::isToRun).toList();
+        finish(order.vms().stream().filter(vm -> !running.contains(vm)).toList());
+        for (VmId vm : running) {
+            copyAhead(vm, MOST_ROUNDS, true);
+        }
+        // The earlier ones have gone on writing meanwhile.
+        for (VmId vm : running.subList(0, Math.max(0, running.size() - 1))) {
+            copyAhead(vm, 1, false);
+        }
+        finish(running);
         progress = Progress.running(CrossClusterText.HANDING_OVER.of());
-        handOver(snapshots.stream().map(Snapshot::id).toList());
+        handOver();
     }
 
     private void begin() throws InterruptedException {
         Datastore datastore = awaitVerdict();
-        preflight
-                .folders()
-                .makeMissing(source.state(), vm(source.state()), target, order, datastore.id(), task.actor());
         String cluster = target.state().cluster().name();
-        store(PATIENCE, new CrossClusterRequest.Begin(order.vm(), id, cluster, order.discardsMemory()));
-        AtomicReference<List<DiskCopy>> planned = new AtomicReference<>(List.of());
-        Commits.store(target, task.actor(), "AddVolume", state -> {
-            planned.set(Preflight.planCopies(state, shipment(source.state()), datastore, id));
-            return Preflight.addVolumes(Objects.requireNonNull(planned.get()));
-        });
-        for (DiskCopy copy : Objects.requireNonNull(planned.get())) {
-            volumes.works().awaitKey(copy.copy());
-            transfers.add(new DiskTransfer(frame.sessions(), target.state(), copy, this));
+        for (VmId vm : order.vms()) {
+            State state = source.state();
+            preflight.folders().makeMissing(state, vm(state, vm), target, order, datastore.id(), task.actor());
+            store(vm, PATIENCE, new CrossClusterRequest.Begin(vm, id, cluster, order.discardsMemory(), order.vms()));
         }
+        AtomicReference<Map<VmId, List<DiskCopy>>> planned = new AtomicReference<>(Map.of());
+        Commits.store(target, task.actor(), "AddVolume", state -> {
+            Map<VmId, List<DiskCopy>> all =
+                    Preflight.planCopies(state, Preflight.ship(source.state(), order), datastore, id);
+            planned.set(all);
+            return Preflight.addVolumes(all.values().stream().flatMap(List::stream).toList());
+        });
+        for (Map.Entry<VmId, List<DiskCopy>> each : Objects.requireNonNull(planned.get()).entrySet()) {
+            transfers.put(each.getKey(), new CopyOnWriteArrayList<>());
+            for (DiskCopy copy : each.getValue()) {
+                volumes.works().awaitKey(copy.copy());
+                transfersOf(each.getKey()).add(new DiskTransfer(frame.sessions(), target.state(), copy, this));
+            }
+        }
+    }
+
+    private List<DiskTransfer> transfersOf(VmId vm) {
+        return Objects.requireNonNull(transfers.get(vm));
     }
 
     /** The queue may have been long, and a new leader has yet to hear from the hosts. */
@@ -134,7 +162,7 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         while (true) {
             requireWanted();
             State state = source.state();
-            Preflight.Verdict verdict = preflight.judge(state, vm(state), order);
+            Preflight.Verdict verdict = preflight.judge(state, order);
             if (verdict.blockers().isEmpty() && verdict.datastore() instanceof Datastore datastore) {
                 if (reachesDisks(state, datastore) || waited(since, PATIENCE)) {
                     return datastore;
@@ -150,51 +178,52 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
 
     private boolean reachesDisks(State state, Datastore datastore) {
         return HostCalls.reaching(target.state(), datastore) != null
-                && shipment(state).disks().stream()
+                && Preflight.ship(state, order).stream()
+.flatMap(shipment -> shipment.disks().stream())
                         .map(disk -> Objects.requireNonNull(state.datastores().get(disk.datastore())))
                         .allMatch(each -> HostCalls.reaching(state, each) != null);
     }
 
     /** Copies what a running guest does not change: snapshots, and the disks to which it does not write. */
-    private void copyAhead() throws InterruptedException {
-        for (int round = 0; round < MOST_ROUNDS && isToRun(); round++) {
+    private void copyAhead(VmId vm, int rounds, boolean isFirstPass) throws InterruptedException {
+        for (int round = 0; round < rounds && isToRun(vm); round++) {
             long since = frame.workers().nanos();
-            if (vm(source.state()).guestDisks().stream().anyMatch(disk -> !disk.readOnly())) {
+            if (vm(source.state(), vm).guestDisks().stream().anyMatch(disk -> !disk.readOnly())) {
                 try {
-                    takeSnapshot();
+                    takeSnapshot(vm);
                 } catch (ProblemException refused) {
-                    if (round == 0) {
+                    if (isFirstPass && round == 0) {
                         throw refused;
                     }
                     return; // A further round would only have shortened the downtime.
                 }
             }
-            copy(CrossClusterText.COPYING_AHEAD, readySnapshots(), this::isAtRest);
+            copy(vm, CrossClusterText.COPYING_AHEAD, disk -> isAtRest(vm, disk));
             if (!waited(since, SHORT_ROUND)) {
                 return;
             }
         }
     }
 
-    private boolean isToRun() {
-        return vm(source.state()).requested() == RequestedState.STARTED;
+    private boolean isToRun(VmId vm) {
+        return vm(source.state(), vm).requested() == RequestedState.STARTED;
     }
 
     /** A second login at an iSCSI target could end the session of the guest. */
-    private boolean isAtRest(Disk disk) {
+    private boolean isAtRest(VmId vm, Disk disk) {
         State state = source.state();
-        return vm(state).disks().stream().noneMatch(its -> !its.readOnly() && its.sameVolume(disk))
+        return vm(state, vm).disks().stream().noneMatch(its -> !its.readOnly() && its.sameVolume(disk))
                 && !(Objects.requireNonNull(state.datastores().get(disk.datastore()))
                                 .location()
                         instanceof Datastore.Location.Iscsi);
     }
 
-    private void takeSnapshot() throws InterruptedException {
+    private void takeSnapshot(VmId vm) throws InterruptedException {
         String name = Departure.SNAPSHOT_PREFIX + UUID.randomUUID().toString().substring(0, 8);
         SnapshotId snapshot = new SnapshotId(Departure.SNAPSHOT_PREFIX + UUID.randomUUID());
-        Request.AddSnapshot add = new Request.AddSnapshot(snapshot, order.vm(), name);
-        awaitBackups();
-        awaitAccepted(PATIENCE, add);
+        Request.AddSnapshot add = new Request.AddSnapshot(snapshot, vm, name);
+        awaitBackups(vm);
+        awaitAccepted(vm, PATIENCE, add);
         boolean _ = volumes.snapshots().take(source, SnapshotWorks.Store.unasked(source), add);
         // The guest has just ended, so a run of its own takes it.
         while (source.state().snapshots().get(snapshot) instanceof Snapshot taken && taken.inRun()) {
@@ -204,8 +233,8 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
     }
 
     /** A stop would end them, and QEMU takes no snapshot beside them. */
-    private void awaitBackups() throws InterruptedException {
-        while (!frame.directory().operations().workOn(vm(source.state())).isEmpty()) {
+    private void awaitBackups(VmId vm) throws InterruptedException {
+        while (!frame.directory().operations().workOn(vm(source.state(), vm)).isEmpty()) {
             progress = Progress.waiting(CrossClusterText.AWAITS_BACKUP.of());
             check();
             frame.workers().sleep(LOOK);
@@ -213,10 +242,10 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
     }
 
     /** @param finishes the disks whose present content is sent too */
-    private void copy(CrossClusterText step, List<Snapshot> snapshots, Predicate<Disk> finishes)
-            throws InterruptedException {
+    private void copy(VmId vm, CrossClusterText step, Predicate<Disk> finishes) throws InterruptedException {
+        List<Snapshot> snapshots = Departures.readySnapshots(source.state().stored(), vm);
         List<DiskTransfer> open =
-                transfers.stream().filter(each -> each.whole() == null).toList();
+                transfersOf(vm).stream().filter(each -> each.whole() == null).toList();
         doneBytes = 0;
         wholeBytes = open.stream()
                 .mapToLong(each -> each.original().sizeBytes()
@@ -236,41 +265,72 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
             }
         }
         copies = false;
+        copied.put(vm, snapshots.stream().map(Snapshot::id).toList());
     }
 
-    /** The guest is ended only while the target would take it. */
-    private void stop() throws InterruptedException {
-        awaitBackups();
+    /** Shuts these VMs down, each before those on which it depends, and copies the rest of their disks. */
+    private void finish(List<VmId> vms) throws InterruptedException {
+        if (vms.isEmpty()) {
+            return;
+        }
+        for (VmId vm : vms) {
+            awaitBackups(vm);
+        }
+        requireTaken();
+        Ties ties = Partners.collect(source.state().stored(), order.vms());
+        List<VmId> left = new ArrayList<>(vms);
+        while (!left.isEmpty()) {
+            List<VmId> next = ties.withoutDependents(left);
+            stop(next);
+            left.removeAll(next);
+        }
+        for (VmId vm : vms) {
+            copy(vm, CrossClusterText.COPYING_REST, _ -> true);
+        }
+    }
+
+    /** A guest is ended only while the target would take it, with all its ties. */
+    private void requireTaken() {
         State state = source.state();
+        for (VmId vm : order.vms()) {
+            List<Rejected> blockers = Partners.findBlockers(state.stored(), vm(state, vm), order.vms());
+            if (!blockers.isEmpty()) {
+                throw ProblemException.of(blockers.getFirst());
+            }
+        }
         preflight.requireAccepted(
-                target,
-                List.of(receipt(
-                        state,
-                        target.state(),
-                        transfers.stream().map(DiskTransfer::plan).toList())));
-        store(PATIENCE, new CrossClusterRequest.Stop(order.vm(), id));
-        stoppedGuest = shipment(source.state()).starts();
-        progress = Progress.running(TaskText.STOPPING.of());
-        store(PATIENCE.plusMillis(vm(state).ha().shutdownGraceMillis()), new CrossClusterRequest.Seal(order.vm(), id));
+                target, preflight.receipts(state, target.state(), order, id, copies(DiskTransfer::plan)));
     }
 
-    private void handOver(List<SnapshotId> copied) throws InterruptedException {
-        List<DiskCopy> whole = transfers.stream()
-                .map(each -> Objects.requireNonNull(each.whole()))
-                .toList();
-        Submission release = Submission.unanswered(
-                task.actor(),
-                "HandOverVm",
-                state -> List.of(
-                        new Request.CrossCluster(new CrossClusterRequest.Release(shipment(state), id, whole, copied))),
-                null);
+    private void stop(List<VmId> vms) throws InterruptedException {
+        for (VmId vm : vms) {
+            store(vm, PATIENCE, new CrossClusterRequest.Stop(vm, id));
+            if (source.state().stored().departures().get(vm) instanceof Departure own && own.restarts()) {
+                stoppedGuest = true;
+            }
+        }
+        progress = Progress.running(TaskText.STOPPING.of());
+        for (VmId vm : vms) {
+            Duration patience = PATIENCE.plusMillis(vm(source.state(), vm).ha().shutdownGraceMillis());
+            store(vm, patience, new CrossClusterRequest.Seal(vm, id));
+        }
+    }
+
+    private Map<VmId, List<DiskCopy>> copies(Function<DiskTransfer, DiskCopy> of) {
+        return order.vms().stream()
+                .collect(Collectors.toMap(vm -> vm, vm -> transfersOf(vm).stream().map(of).toList()));
+    }
+
+    private void handOver() throws InterruptedException {
+        Map<VmId, List<DiskCopy>> whole = copies(each -> Objects.requireNonNull(each.whole()));
+        Submission release = Submission.unanswered(task.actor(), "HandOverVm", state -> releases(state, whole), null);
         long since = frame.workers().nanos();
         while (true) {
             check();
             try {
                 Answer _ = Commits.await(
                         frame.clusters()
-                                .askBoth(source, release, target, (from, to) -> List.of(receipt(from, to, whole))),
+                                .askBoth(source, release, target, (from, to) -> preflight.receipts(from, to, order, id, whole)),
                         release,
                         Duration.ofNanos(Long.MAX_VALUE));
                 return;
@@ -284,25 +344,34 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         }
     }
 
-    private Request receipt(State from, State to, List<DiskCopy> disks) {
-        return new Request.CrossCluster(new CrossClusterRequest.Receive(
-                shipment(from), id, disks, preflight.destination(from, vm(from), to, order)));
+    private List<Request> releases(State state, Map<VmId, List<DiskCopy>> whole) {
+        List<CrossClusterRequest> steps = new ArrayList<>();
+        Ties ties = Partners.collect(state.stored(), order.vms());
+        if (!ties.isEmpty()) {
+            steps.add(new CrossClusterRequest.ReleaseTies(ties));
+        }
+        for (Shipment shipment : Preflight.ship(state, order)) {
+            VmId vm = shipment.vm().id();
+            steps.add(new CrossClusterRequest.Release(
+                    shipment, id, Objects.requireNonNull(whole.get(vm)), copied.getOrDefault(vm, List.of())));
+        }
+        return steps.stream().<Request>map(Request.CrossCluster::new).toList();
     }
 
-    private void store(Duration patience, CrossClusterRequest step) throws InterruptedException {
+    private void store(VmId vm, Duration patience, CrossClusterRequest step) throws InterruptedException {
         Request request = new Request.CrossCluster(step);
-        awaitAccepted(patience, request);
+        awaitAccepted(vm, patience, request);
         Commits.store(source, task.actor(), step.getClass().getSimpleName() + "Departure", List.of(request));
     }
 
     /** Waits while the core refuses a request only for now. */
-    private void awaitAccepted(Duration patience, Request request) throws InterruptedException {
+    private void awaitAccepted(VmId vm, Duration patience, Request request) throws InterruptedException {
         long since = frame.workers().nanos();
         requireWanted();
         while (RequestPreview.refusal(source.state(), request) instanceof Rejected refused) {
-            if (source.state().alarms().get(Message.ALARM_SHUTDOWN_IGNORED.name() + "/" + order.vm())
+            if (source.state().alarms().get(Message.ALARM_SHUTDOWN_IGNORED.name() + "/" + vm)
                             instanceof Alarm ignored
-                    && !isToRun()) {
+                    && !isToRun(vm)) {
                 throw ProblemException.said(409, null, Words.of(ignored));
             }
             if (refused.code() != Rejected.Code.NOT_NOW || waited(since, patience)) {
@@ -329,9 +398,10 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
     /** Any thread may ask. A cancellation removes the departure. */
     @Override
     public void check() {
+        Map<VmId, Departure> departures = source.state().stored().departures();
         if (!frame.tasks().leadsIn(epoch)
-                || !(source.state().stored().departures().get(order.vm()) instanceof Departure own
-                        && own.attempt().equals(id))) {
+                || !order.vms().stream()
+                        .allMatch(vm -> departures.get(vm) instanceof Departure own && own.attempt().equals(id))) {
             throw TaskText.OVERTAKEN.refusal();
         }
         Duration limit = stoppedGuest ? SILENCE_WHILE_DOWN : SILENCE;
@@ -351,16 +421,8 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         }
     }
 
-    private List<Snapshot> readySnapshots() {
-        return Departures.readySnapshots(source.state().stored(), order.vm());
-    }
-
-    private Shipment shipment(State state) {
-        return Departures.ship(state.stored(), vm(state));
-    }
-
-    private Vm vm(State state) {
-        if (state.vms().get(order.vm()) instanceof Vm vm) {
+    private Vm vm(State state, VmId which) {
+        if (state.vms().get(which) instanceof Vm vm) {
             return vm;
         }
         throw TaskText.GONE.refusal(task.subject().name());
@@ -372,6 +434,6 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
 
     @Override
     public void close() {
-        transfers.forEach(DiskTransfer::close);
+        transfers.values().forEach(each -> each.forEach(DiskTransfer::close));
     }
 }

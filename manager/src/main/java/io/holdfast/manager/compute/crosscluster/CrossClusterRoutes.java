@@ -2,9 +2,11 @@ package io.holdfast.manager.compute.crosscluster;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.crosscluster.Partners;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.Answer;
 import io.holdfast.manager.frame.http.Answers;
@@ -41,11 +43,13 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                 Objects.requireNonNullElse(context.queryParam("cluster"), ""),
                 Objects.requireNonNullElse(context.queryParam("datastore"), ""),
                 Boolean.TRUE.equals(Page.flag(context, "discardMemory")),
+                Boolean.TRUE.equals(Page.flag(context, "withPartners")),
                 Stream.ofNullable(context.queryParam("networks"))
                         .flatMap(all -> Stream.of(all.split(",")))
                         .toList());
         State target = preflight.target(order).state();
-        Preflight.Verdict verdict = preflight.judge(found.loop().state(), found.thing(), order);
+        State source = found.loop().state();
+        Preflight.Verdict verdict = preflight.judge(source, order);
         Answers.json(
                 context,
                 new Api.ClusterChangePreview()
@@ -55,6 +59,10 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                                         ? References.datastore(target, chosen.id())
                                         : null)
                         .restarts(verdict.restarts())
+                        .partners(Partners.around(source.stored(), found.thing().id()).stream()
+                                .skip(1)
+                                .map(partner -> References.vm(source, partner))
+                                .toList())
                         .blockers(verdict.blockers().stream()
                                 .map(each -> Words.of(each).text())
                                 .toList()));
@@ -72,21 +80,27 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                 fields.text("cluster"),
                 fields.text("datastore", ""),
                 fields.flag("discardMemory", false),
+                fields.flag("withPartners", false),
                 fields.has("networks") ? fields.texts("networks") : List.of());
         fields.end();
         List<ProblemException> blockers =
-                preflight.judge(found.loop().state(), vm, order).blockers();
+                preflight.judge(found.loop().state(), order).blockers();
         if (!blockers.isEmpty()) {
             throw blockers.getFirst();
         }
         Task.Subject subject = Task.Subject.of(vm);
         String cluster = preflight.target(order).state().cluster().name();
-        frame.tasks().lookAt(TaskKind.CLUSTER_MOVE, subject);
+        List<Task.Subject> all = Preflight.ship(found.loop().state(), order).stream()
+                .map(each -> Task.Subject.of(each.vm()))
+                .toList();
+        all.forEach(each -> frame.tasks().lookAt(TaskKind.CLUSTER_MOVE, each));
         WriteRequest write = WriteRequest.of(
                 "ChangeCluster",
                 _ -> {
-                    if (frame.tasks().underWay(TaskKind.CLUSTER_MOVE, subject)) {
-                        throw CrossClusterText.ALREADY_MIGRATING.refusal(vm.name());
+                    for (Task.Subject each : all) {
+                        if (frame.tasks().underWay(TaskKind.CLUSTER_MOVE, each)) {
+                            throw CrossClusterText.ALREADY_MIGRATING.refusal(each.name());
+                        }
                     }
                     return List.of();
                 },
@@ -104,7 +118,7 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
     }
 
     private Order read(
-            Directory.Found<Vm> found, String cluster, String datastore, boolean discardsMemory, List<String> pairs) {
+            Directory.Found<Vm> found, String cluster, String datastore, boolean discardsMemory, boolean withPartners, List<String> pairs) {
         State target = frame.directory().cluster("cluster", cluster).state();
         if (target.cluster().id().equals(found.loop().cluster())) {
             throw CrossClusterText.SAME_CLUSTER.refusal(
@@ -128,6 +142,8 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
         String chosen = datastore.isEmpty()
                 ? ""
                 : Directory.datastoreIn(target, "datastore", datastore).id().value();
-        return new Order(found.thing().id(), target.cluster().id(), chosen, discardsMemory, networks);
+        VmId vm = found.thing().id();
+        List<VmId> vms = withPartners ? Partners.around(found.loop().state().stored(), vm) : List.of(vm);
+        return new Order(vms, target.cluster().id(), chosen, discardsMemory, networks);
     }
 }

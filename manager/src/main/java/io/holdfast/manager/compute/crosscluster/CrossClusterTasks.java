@@ -100,8 +100,8 @@ final class CrossClusterTasks implements Follower {
         Order order = Order.of(task);
         ClusterLoop source = frame.tasks().loop(task);
         ClusterLoop target = preflight.target(order);
-        for (int number = 1; !target.state().vms().containsKey(order.vm()); number++) {
-            if (!source.state().vms().containsKey(order.vm())) {
+        for (int number = 1; !target.state().vms().containsKey(order.vms().getFirst()); number++) {
+            if (!source.state().vms().keySet().containsAll(order.vms())) {
                 return task.gone();
             }
             Attempt attempt = new Attempt(preflight, volumes, task);
@@ -127,7 +127,7 @@ final class CrossClusterTasks implements Follower {
             frame.workers().sleep(AFTER_FAILURE);
         }
         active.put(task.id(), () -> Progress.running(TaskText.STARTING.of()));
-        return awaitStart(task, target, order.vm());
+        return awaitStarts(task, target, order.vms());
     }
 
     /** Returns why the attempt has failed; null: the target has the VM. */
@@ -138,7 +138,7 @@ final class CrossClusterTasks implements Follower {
         attempts.add(attempt);
         active.put(task.id(), attempt::progress);
         try (attempt) {
-            leftovers.callOff(source, Order.of(task).vm());
+            Order.of(task).vms().forEach(vm -> leftovers.callOff(source, vm));
             attempt.run();
             handedOver = true;
             return null;
@@ -160,19 +160,22 @@ final class CrossClusterTasks implements Follower {
                 .contains(failure.code());
     }
 
-    private Progress awaitStart(Task task, ClusterLoop target, VmId id) throws InterruptedException {
+    private Progress awaitStarts(Task task, ClusterLoop target, List<VmId> ids) throws InterruptedException {
         long since = frame.workers().nanos();
-        while (target.state().recoveries().containsKey(id) && frame.workers().nanos() - since < START_LIMIT.toNanos()) {
+        while (ids.stream().anyMatch(target.state().recoveries()::containsKey)
+                && frame.workers().nanos() - since < START_LIMIT.toNanos()) {
             frame.workers().sleep(LOOK);
         }
         State state = target.state();
-        boolean down = state.vms().get(id) instanceof Vm vm
-                && vm.requested() == RequestedState.STARTED
-                && (state.recoveries().containsKey(id)
-                        || !(state.placements().get(id) instanceof Placement run && run.live()));
-        return down
-                ? Progress.failed(CrossClusterText.NOT_STARTED.of(task.subject().name(), task.detail()))
-                : Progress.DONE;
+        for (VmId id : ids) {
+            if (state.vms().get(id) instanceof Vm vm
+                    && vm.requested() == RequestedState.STARTED
+                    && (state.recoveries().containsKey(id)
+                            || !(state.placements().get(id) instanceof Placement run && run.live()))) {
+                return Progress.failed(CrossClusterText.NOT_STARTED.of(vm.title(), task.detail()));
+            }
+        }
+        return Progress.DONE;
     }
 
     static boolean isCancelled(Frame frame, Task task) {
@@ -192,9 +195,9 @@ final class CrossClusterTasks implements Follower {
 
     @Override
     public List<Request> undo(Task task, State state) {
-        VmId vm = new VmId(task.subject().id());
-        return state.stored().departures().containsKey(vm)
-                ? List.of(new Request.CrossCluster(new CrossClusterRequest.Cancel(vm)))
-                : List.of();
+        return Order.of(task).vms().stream()
+                .filter(state.stored().departures()::containsKey)
+                .<Request>map(vm -> new Request.CrossCluster(new CrossClusterRequest.Cancel(vm)))
+                .toList();
     }
 }

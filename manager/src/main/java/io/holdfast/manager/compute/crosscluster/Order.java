@@ -11,29 +11,35 @@ import java.util.TreeMap;
 /**
  * What a person has asked for. It is kept in the references of the task.
  *
+ * @param vms the subject of the task, and then those that are tied to it
  * @param datastore its id; empty: the one with the most free space
  * @param networks the target's network for each of the source's that has another name there
  */
-record Order(VmId vm, ClusterId target, String datastore, boolean discardsMemory, Map<String, String> networks) {
+record Order(
+        List<VmId> vms, ClusterId target, String datastore, boolean discardsMemory, Map<String, String> networks) {
     private static final int FIXED_REFERENCES = 3;
+
+    /** In a pair of references, this marks a VM. No network has that name. */
+    private static final String PARTNER = "+";
 
     static Order of(Task task) {
         List<String> said = task.references();
+        List<VmId> vms = new ArrayList<>(List.of(new VmId(task.subject().id())));
         Map<String, String> networks = new TreeMap<>();
         for (int at = FIXED_REFERENCES; at < said.size(); at += 2) {
-            networks.put(said.get(at), said.get(at + 1));
+            if (said.get(at).equals(PARTNER)) {
+                vms.add(new VmId(said.get(at + 1)));
+            } else {
+                networks.put(said.get(at), said.get(at + 1));
+            }
         }
-        return new Order(
-                new VmId(task.subject().id()),
-                new ClusterId(said.get(0)),
-                said.get(1),
-                Boolean.parseBoolean(said.get(2)),
-                networks);
+        return new Order(vms, new ClusterId(said.get(0)), said.get(1), Boolean.parseBoolean(said.get(2)), networks);
     }
 
     Object[] references() {
         List<Object> all = new ArrayList<>(List.of(target.value(), datastore, discardsMemory));
         new TreeMap<>(networks).forEach((from, to) -> all.addAll(List.of(from, to)));
+        vms.stream().skip(1).forEach(vm -> all.addAll(List.of(PARTNER, vm.value())));
         return all.toArray();
     }
 }

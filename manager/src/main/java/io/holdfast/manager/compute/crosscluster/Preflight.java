@@ -7,19 +7,23 @@ import io.holdfast.core.crosscluster.CrossClusterRequest;
 import io.holdfast.core.crosscluster.Destination;
 import io.holdfast.core.crosscluster.DiskCopy;
 import io.holdfast.core.crosscluster.Shipment;
+import io.holdfast.core.crosscluster.Ties;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.decision.crosscluster.Departures;
+import io.holdfast.core.decision.crosscluster.Partners;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.availability.readiness.AdmissionControl;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.ClusterLoop;
+import io.holdfast.manager.frame.http.Directory;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.storage.usage.VolumeUsage;
 import io.holdfast.manager.storage.volumes.CopyRoom;
@@ -29,8 +33,10 @@ import io.holdfast.protocol.agent.VolumeUse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -62,35 +68,77 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
     }
 
     /** May wait for a host. */
-    Verdict judge(State source, Vm vm, Order order) {
+    Verdict judge(State source, Order order) {
         State target = target(order).state();
-        Shipment shipment = Departures.ship(source.stored(), vm);
-        Destination destination = destination(source, vm, target, order);
-        Datastore datastore = chooseDatastore(target, order, destination);
-        List<ProblemException> blockers = new ArrayList<>();
-        RequestPreview.departureBlockers(source, vm, order.discardsMemory())
-                .forEach(each -> blockers.add(ProblemException.of(each)));
-        List<Rejected> lacking = RequestPreview.arrivalBlockers(target, shipment, destination);
-        lacking.forEach(each -> blockers.add(ProblemException.of(each)));
+        List<Shipment> shipments = ship(source, order);
+        List<Destination> destinations = shipments.stream()
+                .map(each -> destination(source, each.vm(), target, order))
+                .toList();
+        Datastore datastore = chooseDatastore(target, order, destinations);
+        List<Rejected> found = new ArrayList<>();
+        boolean canBeTried = true;
+        for (int at = 0; at < shipments.size(); at++) {
+            Vm vm = shipments.get(at).vm();
+            found.addAll(RequestPreview.departureBlockers(source, vm, order.discardsMemory(), order.vms()));
+            List<Rejected> lacking = RequestPreview.arrivalBlockers(target, shipments.get(at), destinations.get(at));
+            found.addAll(lacking);
+            canBeTried &= lacking.isEmpty() && !vm.sharesDisks() && !vm.onStandby();
+        }
+        List<ProblemException> blockers =
+                new ArrayList<>(found.stream().map(ProblemException::of).toList());
         if (datastore == null) {
             blockers.add(CrossClusterText.NO_DATASTORE.refusal(target.cluster().name()));
-        } else if (lacking.isEmpty() && !vm.sharesDisks() && !vm.onStandby()) {
+        } else if (canBeTried) {
             try {
-                List<DiskCopy> copies = planCopies(target, shipment, datastore, PREVIEW);
-                List<Request> requests = new ArrayList<>(addVolumes(copies));
-                requests.add(new Request.CrossCluster(
-                        new CrossClusterRequest.Receive(shipment, PREVIEW, copies, destination)));
-                requireAccepted(target(order), requests);
-                CopyRoom.require(target, copies.stream().map(DiskCopy::copy).toList(), usedBytes(source, shipment));
+                tryArrival(source, target, order, datastore);
             } catch (ProblemException refused) {
                 blockers.add(refused);
             }
         }
-        return new Verdict(datastore, shipment.starts(), blockers);
+        return new Verdict(datastore, shipments.stream().anyMatch(Shipment::starts), blockers);
+    }
+
+    private void tryArrival(State source, State target, Order order, Datastore datastore) {
+        Map<VmId, List<DiskCopy>> copies = planCopies(target, ship(source, order), datastore, PREVIEW);
+        List<DiskCopy> all = copies.values().stream().flatMap(List::stream).toList();
+        List<Request> requests = new ArrayList<>(addVolumes(all));
+        requests.addAll(receipts(source, target, order, PREVIEW, copies));
+        requireAccepted(target(order), requests);
+        requireRoom(source, target, all);
+    }
+
+    /** In the order of {@link Order#vms}. */
+    static List<Shipment> ship(State source, Order order) {
+        return order.vms().stream()
+                .map(id -> Departures.ship(source.stored(), Directory.vmIn(source, "vm", id.value())))
+                .toList();
+    }
+
+    /** The target's half of the hand-over. */
+    List<Request> receipts(State from, State to, Order order, String attempt, Map<VmId, List<DiskCopy>> copies) {
+        // Ties to a VM that stays are a blocker of their own.
+        boolean whole = Set.copyOf(order.vms()).containsAll(Partners.around(from.stored(), order.vms().getFirst()));
+        Ties ties = Partners.collect(from.stored(), whole ? order.vms() : List.of());
+        List<CrossClusterRequest> steps = new ArrayList<>();
+        List<VmId> starts = new ArrayList<>();
+        for (Shipment shipment : ship(from, order)) {
+            steps.add(new CrossClusterRequest.Receive(
+                    ties.isEmpty() ? shipment : shipment.withoutStart(),
+                    attempt,
+                    Objects.requireNonNull(copies.get(shipment.vm().id())),
+                    destination(from, shipment.vm(), to, order)));
+            if (shipment.starts()) {
+                starts.add(shipment.vm().id());
+            }
+        }
+        if (!ties.isEmpty()) {
+            steps.add(new CrossClusterRequest.ReceiveTies(ties, starts));
+        }
+        return steps.stream().<Request>map(Request.CrossCluster::new).toList();
     }
 
     /**
-     * Tries requests that end with the receipt of a VM.
+     * Tries requests that end with a receipt.
      *
      * @throws ProblemException the core, a folder or the failover reserve would refuse them
      */
@@ -102,17 +150,32 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
             }
             if (request instanceof Request.CrossCluster(CrossClusterRequest.Receive receive)
                     && receive.shipment().starts()) {
-                Request stopped = new Request.CrossCluster(new CrossClusterRequest.Receive(
-                        receive.shipment().withoutStart(), receive.attempt(), receive.copies(), receive.destination()));
-                admission.preview(
-                        RequestPreview.after(state, stopped), receive.shipment().vm());
+                requireReserve(
+                        state,
+                        new CrossClusterRequest.Receive(
+                                receive.shipment().withoutStart(),
+                                receive.attempt(),
+                                receive.copies(),
+                                receive.destination()),
+                        List.of(receive.shipment().vm().id()));
+            } else if (request instanceof Request.CrossCluster(CrossClusterRequest.ReceiveTies receive)) {
+                requireReserve(state, new CrossClusterRequest.ReceiveTies(receive.ties(), List.of()), receive.starts());
             }
             state = RequestPreview.after(state, request);
         }
         target.previewLimits(requests);
     }
 
-    private @Nullable Datastore chooseDatastore(State target, Order order, Destination destination) {
+    private void requireReserve(State before, CrossClusterRequest withoutStarts, List<VmId> starts) {
+        State state = RequestPreview.after(before, new Request.CrossCluster(withoutStarts));
+        for (VmId vm : starts) {
+            admission.preview(state, Objects.requireNonNull(state.vms().get(vm)));
+            state = RequestPreview.after(state, new Request.StartVm(vm));
+        }
+    }
+
+    @Nullable
+    Datastore chooseDatastore(State target, Order order, List<Destination> destinations) {
         if (!order.datastore().isEmpty()) {
             return target.datastores().get(new DatastoreId(order.datastore()));
         }
@@ -120,23 +183,34 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
         return target.datastores().values().stream()
                 .filter(each -> !each.evacuating()
                         && !(each.location() instanceof Datastore.Location.Iscsi)
-                        && folders().allows(target, destination.folder(), each.id()))
+                        && destinations.stream().allMatch(its -> folders().allows(target, its.folder(), each.id())))
                 .filter(each -> !each.onOneHost() || target.hosts().size() == 1)
                 .max(Comparator.comparingLong(
                         each -> DatastoreSpace.spare(DatastoreSpace.of(target.health(), each.id()))))
                 .orElse(null);
     }
 
-    private long usedBytes(State source, Shipment shipment) {
+    /** May wait for a host. */
+    void requireRoom(State source, State target, List<DiskCopy> copies) {
         Map<VolumeUsage.File, Set<String>> files = new HashMap<>();
-        shipment.disks().forEach(disk -> files.put(new VolumeUsage.File(disk.datastore(), disk.volume()), Set.of()));
-        return usage.of(List.of(source), files).values().stream()
+        copies.stream()
+                .map(DiskCopy::original)
+                .forEach(disk -> files.put(new VolumeUsage.File(disk.datastore(), disk.volume()), Set.of()));
+        long usedBytes = usage.of(List.of(source), files).values().stream()
                 .mapToLong(VolumeUse::getUsedBytes)
                 .sum();
+        CopyRoom.require(target, copies.stream().map(DiskCopy::copy).toList(), usedBytes);
     }
 
     /** Each attempt has files of its own, so nothing that an earlier one writes late can reach them. */
-    static List<DiskCopy> planCopies(State target, Shipment shipment, Datastore datastore, String attempt) {
+    static Map<VmId, List<DiskCopy>> planCopies(
+            State target, List<Shipment> shipments, Datastore datastore, String attempt) {
+        Map<VmId, List<DiskCopy>> copies = new LinkedHashMap<>();
+        shipments.forEach(each -> copies.put(each.vm().id(), planCopies(target, each, datastore, attempt)));
+        return copies;
+    }
+
+    private static List<DiskCopy> planCopies(State target, Shipment shipment, Datastore datastore, String attempt) {
         List<DiskCopy> copies = new ArrayList<>();
         for (Disk disk : shipment.disks()) {
             String id = UUID.randomUUID().toString();

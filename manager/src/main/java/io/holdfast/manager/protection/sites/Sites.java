@@ -49,9 +49,16 @@ record Sites(
         if (!(records.find(SiteRecords.PLAN, id) instanceof SitePlan stored)) {
             return null;
         }
-        ClusterLoop loop = loop(stored.cluster());
-        State state = loop.state();
-        return state.cluster().home(id) instanceof Home home ? new Plan(stored, loop, state, home) : null;
+        // The home goes along when the VMs change their cluster, and the record follows later.
+        Plan found = null;
+        for (Map.Entry<ClusterLoop, State> each : frame.clusters().statesByLoop().entrySet()) {
+            ClusterId cluster = each.getKey().cluster();
+            if (each.getValue().cluster().home(id) instanceof Home home
+                    && (found == null || cluster.equals(stored.cluster()))) {
+                found = new Plan(stored.withCluster(cluster), each.getKey(), each.getValue(), home);
+            }
+        }
+        return found;
     }
 
     List<Plan> plans() {
@@ -146,6 +153,9 @@ record Sites(
         records.alone(() -> {
             new ReplicaPoints(this, plan).noteLeaving(plan.members());
             plan.store(new SiteRequest.CloseHome(plan.id()));
+            if (plan(plan.id()) instanceof Plan migrated) {
+                migrated.store(new SiteRequest.CloseHome(plan.id()));
+            }
             records.put(SiteRecords.PLAN, plan.id(), null);
         });
     }
