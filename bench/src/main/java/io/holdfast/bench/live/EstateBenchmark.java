@@ -7,8 +7,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** {@code ./holdfast bench estate}: whether a scrape and the report grow no faster than the number of VMs. */
+/**
+ * {@code ./holdfast bench estate}: whether a scrape and the report grow no faster than the number of VMs, and delay no
+ * failover.
+ */
 public final class EstateBenchmark {
     private static final int HOSTS = 1000;
     private static final int VMS_EACH = 20;
@@ -18,17 +24,31 @@ public final class EstateBenchmark {
     private static final int SAMPLES = 11;
     private static final List<String> PATHS = List.of("/metrics", "/report");
 
+    private static final int FAILOVERS = 3;
+    /** One interval of the reports, by which any two failovers may differ. */
+    private static final int MAX_DELAY_MILLIS = 500;
+
+    /**
+     * Medians, in milliseconds.
+     *
+     * @param reads of each path
+     * @param failover from a host's last report to the last start of its VMs
+     * @param busyFailover the same while each path is asked for without a pause
+     */
+    record Times(List<Double> reads, long failover, long busyFailover) {}
+
     private EstateBenchmark() {}
 
-    /** Measures and prints. Gives the exit code: 0 both keep the target, 1 not, or broken off. */
+    /** Measures and prints. Gives the exit code: 0 all targets are kept, 1 not, or broken off. */
     public static int run() {
         System.setProperty("org.jooq.no-logo", "true");
         System.setProperty("org.jooq.no-tips", "true");
         Path home = Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath();
         Path directory = home.resolve("bench/target/estate-" + System.currentTimeMillis());
         try {
-            List<Double> few = measure(home, directory, HOSTS / FACTOR);
-            List<Double> many = measure(home, directory, HOSTS);
+            List<Double> few = measure(home, directory, HOSTS / FACTOR, 1).reads();
+            Times large = measure(home, directory, HOSTS, FAILOVERS);
+            List<Double> many = large.reads();
             boolean met = true;
             for (int at = 0; at < PATHS.size(); at++) {
                 double growth = many.get(at) / few.get(at);
@@ -44,26 +64,70 @@ public final class EstateBenchmark {
                         MOST_GROWTH);
                 met &= growth < MOST_GROWTH;
             }
-            return met ? 0 : 1;
+            System.out.printf(
+                    Locale.ROOT,
+                    "A failover takes %d ms, and %d ms beside both (target: at most %d ms more)%n",
+                    large.failover(),
+                    large.busyFailover(),
+                    MAX_DELAY_MILLIS);
+            return met && large.busyFailover() - large.failover() <= MAX_DELAY_MILLIS ? 0 : 1;
         } catch (IOException | RuntimeException failure) {
             System.err.println("holdfast: " + failure.getMessage() + ". See " + directory.resolve("manager.log"));
             return 1;
         }
     }
 
-    /** Returns the median milliseconds of each path. */
-    static List<Double> measure(Path home, Path directory, int hosts) throws IOException {
+    /** @param failovers so many are timed alone, and as many beside the reads */
+    static Times measure(Path home, Path directory, int hosts, int failovers) throws IOException {
         Files.createDirectories(directory);
-        List<Double> medians;
+        Times times;
         try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, false);
                 PlayedFleet fleet = new PlayedFleet(manager)) {
             PlayedFleet.await("the manager leads", manager::leads);
             fleet.build(hosts, VMS_EACH);
+            // Each failover would wait 30 s for writes in flight, and any delay would hide in that wait.
+            manager.send("PATCH", "/datastores/load0", "{'inFlightMillis': 0}");
             String lastVm = "host" + (hosts - 1) + "-vm" + (VMS_EACH - 1);
-            medians = PATHS.stream().map(path -> measure(manager, path, lastVm)).toList();
+            List<Double> reads =
+                    PATHS.stream().map(path -> measure(manager, path, lastVm)).toList();
+            long[] quiet = new long[failovers];
+            long[] busy = new long[failovers];
+            for (int trial = 0; trial < failovers; trial++) {
+                quiet[trial] = timeFailover(manager, fleet, List.of());
+                busy[trial] = timeFailover(manager, fleet, PATHS);
+            }
+            times = new Times(reads, median(quiet), median(busy));
         }
         LiveBenchmark.delete(directory);
-        return medians;
+        return times;
+    }
+
+    /** Cuts the power of the first living host, while these paths are read. */
+    private static long timeFailover(ManagerUnderLoad manager, PlayedFleet fleet, List<String> paths)
+            throws IOException {
+        PlayedAgent victim =
+                fleet.agents.stream().filter(PlayedAgent::powered).findFirst().orElseThrow();
+        int all = fleet.running();
+        AtomicBoolean over = new AtomicBoolean();
+        try (ExecutorService readers = Executors.newCachedThreadPool()) {
+            paths.forEach(path -> readers.execute(() -> {
+                while (!over.get()) {
+                    Optional<String> _ = manager.readText(path);
+                }
+            }));
+            try {
+                fleet.cut(List.of(victim));
+                PlayedFleet.await("the VMs of " + victim.name + " run again", () -> fleet.running() >= all);
+            } finally {
+                over.set(true);
+            }
+        }
+        fleet.awaitHealthy();
+        return fleet.lastStart() - victim.reportedWallMillis;
+    }
+
+    private static long median(long[] values) {
+        return Arrays.stream(values).sorted().toArray()[values.length / 2];
     }
 
     /** A request that is shed is sent again, and only the one that is served counts. */
@@ -78,6 +142,6 @@ public final class EstateBenchmark {
                 return answer.filter(text -> text.contains('"' + lastVm + '"')).isPresent();
             });
         }
-        return Arrays.stream(nanos).skip(WARM_UPS).sorted().toArray()[SAMPLES / 2] / 1e6;
+        return median(Arrays.copyOfRange(nanos, WARM_UPS, nanos.length)) / 1e6;
     }
 }

@@ -200,18 +200,15 @@ public final class LiveBenchmark {
                 "starved: from the end of the limit until all is well",
                 (System.nanoTime() - lifted) / 1e9,
                 "s");
-        add("starvedRack", "starved: from the loss of the rack to the last start", (lastStart() - cut) / 1e3, "s");
+        add(
+                "starvedRack",
+                "starved: from the loss of the rack to the last start",
+                (fleet.lastStart() - cut) / 1e3,
+                "s");
         int suspected = fleet.clusters.stream()
                 .mapToInt(cluster -> cluster.suspectedAlive.size())
                 .sum();
         add("suspected", "starved: living hosts that were probed", suspected, "");
-    }
-
-    private long lastStart() {
-        return fleet.agents.stream()
-                .mapToLong(host -> host.startedWallMillis)
-                .max()
-                .orElseThrow();
     }
 
     private long bytes() {
@@ -266,7 +263,7 @@ public final class LiveBenchmark {
                 .max(Comparator.comparingLong(host -> host.reportedWallMillis))
                 .orElseThrow();
         long silent = last.reportedWallMillis;
-        long started = lastStart();
+        long started = fleet.lastStart();
         if (name.equals("host")) {
             add(
                     "suspicion",

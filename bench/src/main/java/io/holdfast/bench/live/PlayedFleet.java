@@ -160,6 +160,11 @@ final class PlayedFleet implements AutoCloseable {
                 .sum();
     }
 
+    /** When a host was last told to start a VM, by the wall clock. */
+    long lastStart() {
+        return agents.stream().mapToLong(host -> host.startedWallMillis).max().orElseThrow();
+    }
+
     /** Cuts the power of hosts of the first cluster. */
     void cut(List<PlayedAgent> victims) throws IOException {
         victims.forEach(PlayedAgent::powerOff);

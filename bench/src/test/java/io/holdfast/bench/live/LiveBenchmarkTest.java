@@ -18,9 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LiveBenchmarkTest {
     @Test
     void aScrapeAndTheReportOfPlayedVmsAreTimed(@TempDir Path estate) throws Exception {
-        assertThat(EstateBenchmark.measure(Path.of(".."), estate.resolve("run"), 4))
-                .hasSize(2)
-                .allMatch(millis -> millis > 0);
+        EstateBenchmark.Times times = EstateBenchmark.measure(Path.of(".."), estate.resolve("run"), 6, 1);
+        assertThat(times.reads()).hasSize(2).allMatch(millis -> millis > 0);
+        assertThat(times.failover()).as("without a wait for writes in flight").isBetween(1L, 29_999L);
+        assertThat(times.busyFailover()).isPositive();
     }
 
     /** The rack dies under a new leader, which knows the host that died before only from its witnesses. */
