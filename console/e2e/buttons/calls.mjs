@@ -32,6 +32,7 @@ export const elsewhere = {
   "RescueDialogs PUT /vms/{vm}/guest/password": "needs a guest agent: RescueDialogs.test.tsx",
   "ChangeCluster POST /vms/{vm}/actions/change-cluster": "needs hosts in two clusters: ChangeCluster.test.tsx",
   "ChangeCluster POST /hosts/{host}/actions/change-cluster": "needs hosts in two clusters: ChangeCluster.test.tsx",
+  "ChangeCluster POST /volumes/{volume}/actions/change-cluster": "needs hosts in two clusters: ChangeCluster.test.tsx",
   "Unverified POST /vms/{vm}/actions/accept": "needs a restored manager: Unverified.test.tsx",
   "Approvals POST /approvals/{approval}/actions/approve": "needs the four-eyes rule: Approvals.test.tsx",
   "Approvals DELETE /approvals/{approval}": "needs the four-eyes rule: Approvals.test.tsx",

@@ -1,7 +1,7 @@
-import { DownloadOutlined, PauseCircleOutlined, PlayCircleOutlined } from "@ant-design/icons";
+import { DeleteOutlined, DownloadOutlined, PauseCircleOutlined, PlayCircleOutlined } from "@ant-design/icons";
 import { lazy } from "react";
 import type { Action } from "../actions";
-import { apiBase, client, unwrap } from "../api/client";
+import { apiBase, client, succeed, unwrap } from "../api/client";
 import { store } from "../api/store";
 import { someNames } from "../common/someNames";
 import type { Cluster } from "../model/types";
@@ -110,4 +110,19 @@ export const clusterActions: Action<Cluster>[] = [
     Dialog: lazy(async () => ({ default: (await dialogs()).SupportDialog })),
   },
   shutDownCluster,
+  {
+    key: "removeCluster",
+    label: (words) => words.t("clusterAction.remove"),
+    icon: <DeleteOutlined />,
+    group: "remove",
+    role: "administrator",
+    place: everywhere,
+    isDanger: true,
+    isShown: () => store.read().clusters.length > 1,
+    ask: (clusters, words) => ({
+      title: words.t("clusterAction.removeAsk", { name: someNames(clusters) }),
+      consequences: words.t("clusterAction.removeEffect"),
+    }),
+    run: async (cluster) => succeed("cluster", await client.DELETE("/clusters/{cluster}", { params: at(cluster) })),
+  },
 ];

@@ -11,9 +11,9 @@ interface Named {
 
 /**
  * The thing that the address `folder/name` names, asked for again and again. When it is renamed, the address follows.
- * When it is removed, the page gives way to `folder`.
+ * When it is removed, the page gives way to `list`.
  */
-export function useThing<T extends Named>(folder: string, name: string, load: (nameOrId: string) => Promise<T>) {
+export function useThing<T extends Named>(folder: string, name: string, load: (nameOrId: string) => Promise<T>, list = folder) {
   const queries = useQueryClient();
   const navigate = useNavigate();
   const queryKey = ["thing", folder, name];
@@ -29,8 +29,8 @@ export function useThing<T extends Named>(folder: string, name: string, load: (n
   const isGone = asked.error instanceof ApiError && asked.error.status === 404;
   useEffect(() => {
     if (present === undefined) return;
-    if (isGone) void navigate({ to: folder, replace: true });
+    if (isGone) void navigate({ to: list, replace: true });
     else if (present !== name) void navigate({ to: `${folder}/${present}`, search: true, replace: true });
-  }, [folder, name, present, isGone, navigate]);
+  }, [folder, list, name, present, isGone, navigate]);
   return asked;
 }

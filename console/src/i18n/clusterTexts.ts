@@ -53,7 +53,10 @@ export const clusterEn = {
   },
   clusterAction: {
     add: "New cluster",
-    addHelp: "It begins without hosts, and with the default settings. A cluster cannot be removed.",
+    addHelp: "It begins without hosts, and with the default settings.",
+    remove: "Remove cluster",
+    removeAsk: "Remove the cluster {{name}}?",
+    removeEffect: "Only an empty cluster is removed. Its settings are lost, and its events stay.",
     added: "The cluster {{name}} is made.",
     create: "Create",
     supportHelp:
@@ -254,7 +257,10 @@ export const clusterZh: typeof clusterEn = {
   },
   clusterAction: {
     add: "新建集群",
-    addHelp: "新集群没有主机，并使用默认设置。集群创建后无法删除。",
+    addHelp: "新集群没有主机，并使用默认设置。",
+    remove: "移除集群",
+    removeAsk: "移除集群 {{name}}？",
+    removeEffect: "只能移除空集群。其设置将丢失，事件会保留。",
     added: "已创建集群 {{name}}。",
     create: "创建",
     supportHelp: "一个 ZIP 文件，包含所有服务器的日志、版本、检查结果和事件，不含任何密钥。收集可能需要一分钟。",

@@ -98,6 +98,8 @@ export const vmPageEn = {
     discardMemory: "Discard the memory in snapshots, and keep their disks",
     blocked: "These VMs stay where they are",
     restarts: "VMs that restart once: {{number}}",
+    together: "VMs that a rule, a service or a recovery plan ties together take it along. They are down at the same time.",
+    templateMeans: "All its disks are copied. It keeps its name, and is then deployed only in that cluster.",
   },
   vmMove: {
     to: "Migrate to {{host}}",
@@ -349,6 +351,8 @@ export const vmPageZh: typeof vmPageEn = {
     discardMemory: "丢弃快照中的内存，保留其磁盘",
     blocked: "以下虚拟机不会迁移",
     restarts: "将重启一次的虚拟机：{{number}} 台",
+    together: "由规则、服务或恢复计划关联的虚拟机会连同这些对象一并迁移，并同时停机。",
+    templateMeans: "复制模板的全部磁盘。模板保留其名称，此后只能在目标集群中部署。",
   },
   vmMove: {
     to: "迁移到 {{host}}",

@@ -41,7 +41,7 @@ const actions = clusterActions.filter(({ link }) => !link);
 export function ClusterDetailPage() {
   const words = useWords();
   const { clusterName = "" } = useParams({ strict: false });
-  const { data: raw, error, refetch } = useThing("/clusters", clusterName, loadCluster);
+  const { data: raw, error, refetch } = useThing("/clusters", clusterName, loadCluster, "/cluster");
   if (!raw) return error ? <LoadFailure error={error} onRetry={() => refetch()} /> : <Skeleton active />;
   const cluster = adaptCluster(raw);
   const { id } = cluster;

@@ -1,8 +1,9 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import type { Host, Vm } from "../model/types";
+import type { Volume } from "../storage/volumes";
 import { show } from "../testing/render";
-import { ChangeHostCluster, ChangeVmCluster } from "./ChangeCluster";
+import { ChangeHostCluster, ChangeTemplateCluster, ChangeVmCluster } from "./ChangeCluster";
 
 vi.mock("../api/store", async (original) => {
   const real = await original<typeof import("../api/store")>();
@@ -18,7 +19,10 @@ function listen() {
   vi.stubGlobal("fetch", async (request: Request) => {
     if (request.method === "POST") sent.push(`${request.url.replace(/.*\/v1/, "")} ${(await request.json()).cluster}`);
     const blockers = request.url.includes("/db/") ? [{ text: { en: "db shares a disk.", zh: "有共享磁盘。" } }] : [];
-    return Response.json({ items: [], restarts: true, blockers });
+    const other = request.url.includes("/left/") ? "right" : request.url.includes("/right/") ? "left" : undefined;
+    const partners = other ? [{ id: other, name: other }] : [];
+    if (other && !request.url.includes("withPartners=true")) blockers.push({ text: { en: "It is tied.", zh: "有关联。" } });
+    return Response.json({ items: [], restarts: true, partners, blockers });
   });
   return sent;
 }
@@ -44,6 +48,26 @@ it("lets a person name a network that the target has, to accept how it filters",
   await waitFor(() =>
     expect(fetched.mock.calls.map(([request]) => (request as Request).url).join()).toContain("business%3Dbusiness"),
   );
+});
+
+it("begins one task for VMs that are tied together", async () => {
+  const sent = listen();
+  await show(<ChangeVmCluster things={[thing("left"), thing("right"), thing("web")] as Vm[]} onClose={() => {}} />);
+  await screen.findByText("VMs that restart once: 3");
+  screen.getByText(/down at the same time/);
+  submit();
+  await waitFor(() =>
+    expect(sent).toEqual(["/vms/left/actions/change-cluster c2", "/vms/web/actions/change-cluster c2"]),
+  );
+});
+
+it("gives a template to the other cluster", async () => {
+  const sent = listen();
+  const image = { ...thing("base"), template: { cluster: "c1" } } as unknown as Volume;
+  await show(<ChangeTemplateCluster things={[image]} onClose={() => {}} />);
+  await screen.findByText("gen2");
+  submit();
+  await waitFor(() => expect(sent).toEqual(["/volumes/base/actions/change-cluster c2"]));
 });
 
 it("gives a host to the other cluster", async () => {

@@ -1,12 +1,19 @@
 import { useQuery } from "@tanstack/react-query";
 import { Alert, Checkbox, Form, Select } from "antd";
 import { useState } from "react";
-import { client, succeed, unwrap } from "../api/client";
+import { client, type Schemas, succeed, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
-import type { Host, Vm } from "../model/types";
+import type { Cluster, Host, Vm } from "../model/types";
+import type { Volume } from "../storage/volumes";
 import { type DialogProps, VmDialog } from "./VmDialog";
+
+interface Judged extends Pick<Schemas["ClusterChangePreview"], "restarts" | "blockers"> {
+  vm: Vm;
+  /** The VM whose task takes this one along; absent: it has no partners, or not all are selected. */
+  leader: Vm | undefined;
+}
 
 /** The first other cluster is chosen beforehand. */
 function useTarget(things: readonly { clusterId: string }[]) {
@@ -29,35 +36,79 @@ function useTarget(things: readonly { clusterId: string }[]) {
   return { target, homes: clusters.filter(isHome), field };
 }
 
+function useDatastore(cluster: string | undefined) {
+  const words = useWords();
+  const [picked, pick] = useState<string>();
+  const datastores = useQuery({
+    queryKey: ["change-cluster", cluster],
+    queryFn: async () =>
+      unwrap("datastores", await client.GET("/datastores", { params: { query: { cluster } } })).items,
+    enabled: cluster !== undefined,
+  }).data;
+  const datastore = datastores?.find(({ id }) => id === picked)?.id;
+  const datastoreField = (
+    <Form.Item label={words.t("kind.datastore")}>
+      <Select
+        aria-label={words.t("kind.datastore")}
+        allowClear
+        placeholder={words.t("changeCluster.anyDatastore")}
+        value={datastore}
+        options={datastores?.map(({ id, name }) => ({ value: id, label: name }))}
+        onChange={pick}
+      />
+    </Form.Item>
+  );
+  return { datastore, datastoreField };
+}
+
+function useNetworks(homeNetworks: string[], target: Cluster | undefined) {
+  const words = useWords();
+  const [renamed, rename] = useState<Record<string, string | undefined>>({});
+  const lacking = homeNetworks.filter((name) => target && !target.networks.includes(name));
+  const networks = homeNetworks
+    .filter((name) => target?.networks.includes(renamed[name] ?? ""))
+    .map((name) => `${name}=${renamed[name]}`);
+  const networkFields = (names: string[]) =>
+    names.map((name) => (
+      <Form.Item key={name} label={words.t("changeCluster.network", { name })}>
+        <Select
+          aria-label={words.t("changeCluster.network", { name })}
+          allowClear
+          placeholder={lacking.includes(name) ? undefined : words.t("changeCluster.sameNetwork")}
+          value={renamed[name]}
+          options={target?.networks.map((value) => ({ value }))}
+          onChange={(value) => rename({ ...renamed, [name]: value })}
+        />
+      </Form.Item>
+    ));
+  return { lacking, networks, networkFields };
+}
+
 export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
   const words = useWords();
   const formats = useFormats();
   const { target, homes, field } = useTarget(vms);
   const cluster = target?.id ?? "";
-  const [picked, pick] = useState<string>();
-  const [renamed, rename] = useState<Record<string, string | undefined>>({});
   const [discardMemory, setDiscardMemory] = useState(false);
-  const datastores = useQuery({
-    queryKey: ["change-cluster", cluster],
-    queryFn: async () =>
-      unwrap("datastores", await client.GET("/datastores", { params: { query: { cluster } } })).items,
-    enabled: target !== undefined,
-  }).data;
-  const datastore = datastores?.find(({ id }) => id === picked)?.id;
+  const { datastore, datastoreField } = useDatastore(target?.id);
   const homeNetworks = [...new Set(homes.flatMap((home) => home.networks))];
-  const lacking = homeNetworks.filter((name) => target && !target.networks.includes(name));
-  const networks = homeNetworks
-    .filter((name) => target?.networks.includes(renamed[name] ?? ""))
-    .map((name) => `${name}=${renamed[name]}`);
+  const { lacking, networks, networkFields } = useNetworks(homeNetworks, target);
   const preview = useQuery({
     queryKey: ["change-cluster", cluster, vms.map(({ id }) => id), datastore, networks, discardMemory],
     // One after the other: a selection may be large.
     queryFn: async ({ signal }) => {
       const query = { cluster, datastore, networks: networks.join(",") || undefined, discardMemory };
-      const answers = [];
+      const ask = async (vm: Vm, withPartners: boolean) => {
+        const params = { path: { vm: vm.id }, query: { ...query, withPartners } };
+        return unwrap("preview", await client.GET("/vms/{vm}/cluster-change", { params, signal }));
+      };
+      const answers: Judged[] = [];
       for (const vm of vms) {
-        const params = { path: { vm: vm.id }, query };
-        answers.push({ vm, ...unwrap("preview", await client.GET("/vms/{vm}/cluster-change", { params, signal })) });
+        const { partners, restarts, ...alone } = await ask(vm, false);
+        const isWhole = partners.length > 0 && partners.every(({ id }) => vms.some((each) => each.id === id));
+        const earlier = isWhole ? answers.find((each) => partners.some(({ id }) => id === each.vm.id)) : undefined;
+        const { blockers } = earlier ?? (isWhole ? await ask(vm, true) : alone);
+        answers.push({ vm, restarts, blockers, leader: isWhole ? (earlier?.leader ?? vm) : undefined });
       }
       return answers;
     },
@@ -71,12 +122,20 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
   // A network of the same name blocks if it filters otherwise there. To choose it accepts that.
   const choices = blockers.size > 0 || networks.length > 0 ? homeNetworks : lacking;
   const restarts = free.filter((answer) => answer.restarts).length;
-  const send = async (vm: Vm) => {
-    const body = { cluster, datastore, networks, discardMemory };
+  const begin = async (vm: Vm, withPartners: boolean) => {
+    const body = { cluster, datastore, networks, discardMemory, withPartners };
     return unwrap(
       "move",
       await client.POST("/vms/{vm}/actions/change-cluster", { params: { path: { vm: vm.id } }, body }),
     );
+  };
+  const begun = new Map<string, ReturnType<typeof begin>>();
+  const send = (vm: Vm) => {
+    const leader = free.find((answer) => answer.vm.id === vm.id)?.leader;
+    if (!leader) return begin(vm, false);
+    const answer = begun.get(leader.id) ?? begin(leader, true);
+    begun.set(leader.id, answer);
+    return answer;
   };
   return (
     <VmDialog
@@ -90,28 +149,8 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
     >
       <p>{words.t("changeCluster.vmMeans")}</p>
       {field}
-      <Form.Item label={words.t("kind.datastore")}>
-        <Select
-          aria-label={words.t("kind.datastore")}
-          allowClear
-          placeholder={words.t("changeCluster.anyDatastore")}
-          value={datastore}
-          options={datastores?.map(({ id, name }) => ({ value: id, label: name }))}
-          onChange={pick}
-        />
-      </Form.Item>
-      {choices.map((name) => (
-        <Form.Item key={name} label={words.t("changeCluster.network", { name })}>
-          <Select
-            aria-label={words.t("changeCluster.network", { name })}
-            allowClear
-            placeholder={lacking.includes(name) ? undefined : words.t("changeCluster.sameNetwork")}
-            value={renamed[name]}
-            options={target?.networks.map((value) => ({ value }))}
-            onChange={(value) => rename({ ...renamed, [name]: value })}
-          />
-        </Form.Item>
-      ))}
+      {datastoreField}
+      {networkFields(choices)}
       <Form.Item>
         <Checkbox checked={discardMemory} onChange={(event) => setDiscardMemory(event.target.checked)}>
           {words.t("changeCluster.discardMemory")}
@@ -126,6 +165,26 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
         />
       ) : null}
       {restarts > 0 ? <p>{words.t("changeCluster.restarts", { number: restarts })}</p> : null}
+      {free.some(({ leader }) => leader) ? <p>{words.t("changeCluster.together")}</p> : null}
+    </VmDialog>
+  );
+}
+
+export function ChangeTemplateCluster(props: DialogProps<Volume>) {
+  const words = useWords();
+  const { target, homes, field } = useTarget(props.things.map(({ template }) => ({ clusterId: template?.cluster ?? "" })));
+  const { datastore, datastoreField } = useDatastore(target?.id);
+  const { lacking, networks, networkFields } = useNetworks([...new Set(homes.flatMap((home) => home.networks))], target);
+  const send = async (image: Volume) => {
+    const asked = { params: { path: { volume: image.id } }, body: { cluster: target?.id ?? "", datastore, networks } };
+    return unwrap("move", await client.POST("/volumes/{volume}/actions/change-cluster", asked));
+  };
+  return (
+    <VmDialog {...props} label={words.t("vmAction.changeCluster")} isReady={target !== undefined} send={send}>
+      <p>{words.t("changeCluster.templateMeans")}</p>
+      {field}
+      {datastoreField}
+      {networkFields(lacking)}
     </VmDialog>
   );
 }

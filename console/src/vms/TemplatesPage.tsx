@@ -1,8 +1,10 @@
 import { PlusOutlined, TagsOutlined } from "@ant-design/icons";
 import { Button, Table, type TableColumnsType } from "antd";
+import { lazy } from "react";
 import { useMay } from "../access/identity";
 import { type Action, nameOf, showDialog } from "../actions";
 import { useRowActions } from "../actions/useRowActions";
+import { store } from "../api/store";
 import { usePageTitle } from "../app/usePageTitle";
 import { LoadFailure } from "../common/LoadFailure";
 import { DatastoreLink } from "../common/links";
@@ -38,7 +40,19 @@ const describe: Action<Volume> = {
   Dialog: DescribeTemplate,
 };
 
-const actions = [deploy, describe, ...volumeActions];
+const changeCluster: Action<Volume> = {
+  key: "changeCluster",
+  label: (words) => words.t("vmAction.changeCluster"),
+  group: "use",
+  role: "administrator",
+  place: () => "everywhere",
+  isForMany: true,
+  isShown: () => store.read().clusters.length > 1,
+  whyNot: (image, words) => (isWhole(image) ? null : words.t("templates.notReady")),
+  Dialog: lazy(async () => ({ default: (await import("./ChangeCluster")).ChangeTemplateCluster })),
+};
+
+const actions = [deploy, describe, changeCluster, ...volumeActions];
 
 export function TemplatesPage() {
   const words = useWords();

@@ -255,6 +255,11 @@ export async function newCluster({ person, manager }) {
   await person.sees(person.text("nextSteps.welcome", { name: "west" }));
   await person.picture("new-cluster");
   assert.equal((await manager.get("/clusters/west")).haMode, "active");
+  await person.open("/clusters/west");
+  await person.action("removeCluster");
+  await person.press("clusterActions DELETE /clusters/{cluster}", person.agree);
+  await person.page.waitForURL("**/cluster");
+  await manager.gone("/clusters/west");
 }
-// A cluster cannot be removed.
+// Other trials count on a single cluster.
 newCluster.last = true;

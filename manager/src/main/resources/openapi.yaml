@@ -613,6 +613,15 @@ paths:
       responses:
         '200': {description: Changed, content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}}
         default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteCluster
+      x-role: administrator
+      summary: Remove an empty cluster with its settings
+      description: The refusal names all that the cluster still has. The last cluster stays.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '204': {description: Removed}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/actions/release-brake:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     post:
@@ -1541,6 +1550,30 @@ paths:
                 discardMemory: {type: boolean, default: false, description: 'Lets snapshots lose their saved memory, which a SAN and Ceph cannot hold'}
       responses:
         '202': {description: 'Begun; follow `taskId`', content: {application/json: {schema: {$ref: '#/components/schemas/Volume'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /volumes/{volume}/actions/change-cluster:
+    parameters: [{$ref: '#/components/parameters/Volume'}]
+    post:
+      operationId: changeTemplateCluster
+      x-role: administrator
+      summary: Migrate a template with all its disks to another cluster
+      description: It keeps its id, its name and its description. The former volumes are deleted. See `docs/guides/change-cluster.md`.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [cluster]
+              properties:
+                cluster: {type: string, description: Name or id}
+                datastore: {type: string, description: 'Name or id, in that cluster. Default: the one with the most free space'}
+                networks: {type: array, items: {type: string}, description: 'FORMER=NEW for each network that has another name there'}
+            examples:
+              plain: {value: {cluster: gen2}}
+      responses:
+        '202': {description: 'Begun; follow `taskId`', content: {application/json: {schema: {type: object, required: [taskId], properties: {taskId: {type: string}}}}}}
         default: {$ref: '#/components/responses/Problem'}
   /volumes/{volume}/actions/resize:
     parameters: [{$ref: '#/components/parameters/Volume'}]
@@ -8112,7 +8145,7 @@ components:
       type: object
       required: [kind, id]
       properties:
-        kind: {type: string, description: 'Of the event that told of it: `host`, `vm` or `datastore`'}
+        kind: {type: string, description: 'Of the event that told of it: `cluster`, `host`, `vm` or `datastore`'}
         id: {type: string}
     Snapshot:
       type: object

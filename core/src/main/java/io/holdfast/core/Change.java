@@ -55,6 +55,9 @@ public sealed interface Change {
 
     record PutCluster(Cluster cluster) implements Change {}
 
+    /** The last change of a cluster. Its timeline, its proofs and its failovers stay. */
+    record RemoveCluster() implements Change {}
+
     record PutHost(Host host) implements Change {}
 
     record RemoveHost(HostId host) implements Change {}

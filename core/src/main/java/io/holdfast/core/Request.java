@@ -55,6 +55,9 @@ public sealed interface Request {
     /** Another name of the cluster. That no other cluster has it is the caller's to know: a state is one cluster's. */
     record RenameCluster(String name) implements Request {}
 
+    /** Only an empty one. Its history stays. */
+    record RemoveCluster() implements Request {}
+
     /** Switches the anti-spoofing of a network of Linux bridges, also for the guests that run. */
     record SetAntiSpoofing(String network, boolean on) implements Request {}
 

@@ -143,6 +143,7 @@ public final class StoredState {
             }
             case Change.ForgetCommitGaps ignored -> gaps = TreePVector.empty();
             case Change.PutCluster put -> cluster = put.cluster();
+            case Change.RemoveCluster ignored -> {} // No state follows.
             case Change.PutHost put -> hosts = hosts.plus(put.host().id(), put.host());
             case Change.RemoveHost remove -> {
                 hosts = hosts.minus(remove.host());

@@ -238,7 +238,10 @@ final class ClusterTrials {
         trials.type("host enrol far --out $here/far", "far");
         trials.type("host move far --cluster default").exits(4);
         trials.type("vm migrate vm1 --cluster branch --dry-run").exits(4);
+        trials.type("template migrate --in-cluster branch --cluster default");
+        trials.type("cluster remove branch").exits(4);
         trials.type("host remove far", "far");
+        trials.type("cluster remove branch", "branch");
         trials.then(typist -> typist.values.put("host", typist.cluster.hostOf("vm1")));
         trials.type("host reboot $host", "$host");
         trials.type("host shutdown $host", "$host");

@@ -141,6 +141,27 @@ class PairTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
+    void theOtherManagerForgetsARemovedCluster(Kind kind) throws Exception {
+        try (TestPair pair = pair(kind)) {
+            assertThat(pair.first.post("/clusters", "{\"name\": \"old\"}").status())
+                    .isEqualTo(201);
+            pair.first.post("/management/switch-over", "{\"force\": true}");
+            await().atMost(Duration.ofSeconds(20)).until(pair.second::leads);
+            await().atMost(Duration.ofSeconds(20))
+                    .until(() -> pair.second.send("DELETE", "/clusters/old", "").status() == 204);
+
+            pair.second.post("/management/switch-over", "{\"force\": true}");
+            await().atMost(Duration.ofSeconds(20)).until(pair.first::leads);
+
+            assertThat(pair.first.get("/clusters").items())
+                    .singleElement()
+                    .asString()
+                    .contains("default");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
     void aPlannedSwitchOverLosesNothingAndIsShort(Kind kind) throws Exception {
         try (TestPair pair = pair(kind)) {
             Writer writer = new Writer(pair);

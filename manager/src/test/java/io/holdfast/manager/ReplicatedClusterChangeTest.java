@@ -93,7 +93,10 @@ class ReplicatedClusterChangeTest {
         world.until("the copy", () -> !disks.hanging.isEmpty());
 
         RestClient.Answer asked = world.send("POST", "/recovery-plans/shop/actions/switch-over", CONFIRMED);
-        assertThat((asked.status() == 409 ? asked.body() : world.ended(asked.body().path("taskId").asText())).toString())
+        assertThat((asked.status() == 409
+                                ? asked.body()
+                                : world.ended(asked.body().path("taskId").asText()))
+                        .toString())
                 .contains("cluster gen2");
         failOver();
 

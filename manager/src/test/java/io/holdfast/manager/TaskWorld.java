@@ -173,7 +173,11 @@ final class TaskWorld implements AutoCloseable {
         for (int number = 1; number <= 2; number++) {
             String host =
                     "{'cluster': 'gen2', 'name': 'new%1$d', 'address': '10.0.1.%1$d', 'networks': [{'name': 'business', 'bridge': 'vmbr0'}]}";
-            agents.add(must("POST", "/hosts", host.formatted(number)).path("id").asText());
+            TwinHost added = agents.add(
+                    must("POST", "/hosts", host.formatted(number)).path("id").asText());
+            if (sites != null) {
+                added.guestsAnswer();
+            }
         }
         awaitHosts();
         must("POST", "/datastores", "{'cluster': 'gen2', 'name': 'fresh', 'sharedPath': {'path': '/srv/fresh'}}");

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,14 +83,7 @@ class TiedVmsClusterChangeTest {
         keepApart();
         world.must("PUT", "/clusters/default/rules/order", "{'kind': 'depends-on', 'vm': 'web', 'dependsOn': ['db']}");
         world.must("PUT", "/clusters/default/services/shop", SERVICE.formatted("{'vm': 'web'}, {'vm': 'spare'}"));
-        JsonNode rules = items("/clusters/default/rules");
-        List<String> stops = new CopyOnWriteArrayList<>();
-        world.agents.slow = command -> {
-            if (command.hasStopVm()) {
-                stops.add(command.getStopVm().getVmId());
-            }
-            return false;
-        };
+        String rules = rulesOf("default");
 
         Said said = type("vm migrate --in-cluster default --cluster gen2 --wait");
 
@@ -99,12 +91,26 @@ class TiedVmsClusterChangeTest {
         assertBothRunIn("gen2");
         assertThat(world.state("spare")).isEqualTo("stopped");
         assertThat(world.hostOf("web")).isNotEqualTo(world.hostOf("db"));
-        assertThat(items("/clusters/gen2/rules")).isEqualTo(rules);
+        assertThat(rulesOf("gen2")).isEqualTo(rules);
         assertThat(world.get("/clusters/gen2/services/shop").path("vms")).hasSize(2);
         assertThat(items("/clusters/default/rules")).isEmpty();
         assertThat(items("/clusters/default/services")).isEmpty();
-        assertThat(stops.stream().distinct()).containsExactly(id("web"), id("db"));
+        assertThat(eventId("db", "asked for a stop")).isGreaterThan(eventId("web", "began the last copy"));
         assertThat(world.agents.starts()).hasSize(4).last().asString().startsWith(id("web"));
+    }
+
+    private long eventId(String vm, String text) {
+        return items("/events?vm=" + vm)
+                .valueStream()
+                .filter(event -> event.toString().contains(text))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asLong();
+    }
+
+    private String rulesOf(String cluster) {
+        return items("/clusters/" + cluster + "/rules").toString().replaceAll("\"cluster\":\\{[^}]*}", "");
     }
 
     private Said type(String line) throws Exception {
@@ -129,7 +135,9 @@ class TiedVmsClusterChangeTest {
 
         assertThat(said.err()).contains("placement rule spread ties it to db. Migrate them together");
         assertThat(world.get("/vms/loner").at("/cluster/name").asText()).isEqualTo("gen2");
-        assertThat(world.get("/vms/web/cluster-change?cluster=gen2").at("/partners/0/name").asText())
+        assertThat(world.get("/vms/web/cluster-change?cluster=gen2")
+                        .at("/partners/0/name")
+                        .asText())
                 .isEqualTo("db");
         assertThat(world.agents.starts()).hasSize(2);
     }

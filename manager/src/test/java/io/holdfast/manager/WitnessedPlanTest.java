@@ -88,6 +88,23 @@ class WitnessedPlanTest {
     }
 
     @Test
+    void itsVmsChangeTheirClusterOnlyWithoutTheWitness() {
+        b.must("PUT", "/peer-sites/a/witness", naming(witness.code()));
+        set(true);
+        await(b, "failoverProof", "witness");
+        a.addSecondCluster();
+        String change = "/vms/" + plan + "/actions/change-cluster";
+
+        assertThat(a.send("POST", change, "{'cluster': 'gen2'}").body().toString())
+                .contains("has a site witness");
+
+        set(false);
+        a.finish("POST", change, "{'cluster': 'gen2'}");
+        set(true);
+        await(b, "failoverProof", "witness");
+    }
+
+    @Test
     void aFailoverHasItsProofOnlyLongAfterTheLastGrant() throws IOException {
         b.must("PUT", "/peer-sites/a/witness", naming(witness.code()));
         set(true);

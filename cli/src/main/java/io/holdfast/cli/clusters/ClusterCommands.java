@@ -35,7 +35,7 @@ public final class ClusterCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with clusters: list, show, add, set, cpu, raise-cpu, shutdown, start, release-brake or adopt");
+                "say what to do with clusters: list, show, add, set, remove, cpu, raise-cpu, shutdown, start, release-brake or adopt");
     }
 
     @Command(name = "list", description = "All clusters")
@@ -98,6 +98,16 @@ public final class ClusterCommands implements Runnable {
         Session session = root.session();
         return session.done(
                 session.api().patch(ApiClient.path("clusters", name), body.json()), "cluster.changed", name);
+    }
+
+    @Command(
+            name = "remove",
+            description = "Removes an empty cluster, or names all that it still has",
+            footer = {"", "See: holdfast help change-cluster"})
+    int remove(@Parameters(paramLabel = "NAME", description = "Name or id") String name) {
+        Session session = root.session();
+        session.api().delete(ApiClient.path("clusters", name));
+        return session.removed("cluster.removed", name);
     }
 
     @Command(

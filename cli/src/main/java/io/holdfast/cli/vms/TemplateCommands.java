@@ -3,6 +3,7 @@ package io.holdfast.cli.vms;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
+import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Problem;
 import io.holdfast.cli.command.Holdfast;
@@ -12,6 +13,7 @@ import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Table;
+import io.holdfast.cli.tasks.TaskCommands;
 import io.holdfast.cli.volumes.EncryptionOption;
 import io.holdfast.cli.volumes.VolumeProgress;
 import java.util.List;
@@ -33,7 +35,7 @@ public final class TemplateCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with templates: list, show, create, deploy, set or delete");
+        throw root.wrong("say what to do with templates: list, show, create, deploy, set, migrate or delete");
     }
 
     @Command(name = "list", description = "All templates")
@@ -190,6 +192,63 @@ public final class TemplateCommands implements Runnable {
         Session session = root.session();
         String path = ApiClient.path("volumes", find(session, template).id());
         return session.done(session.api().patch(path, body.json()), "template.changed", template);
+    }
+
+    @Command(
+            name = "migrate",
+            description = "Takes templates with all their disks to another cluster, one after the other",
+            footer = {"", "Example: template migrate --in-cluster default --cluster gen2"})
+    int migrate(
+            @Parameters(paramLabel = "TEMPLATE", arity = "0..*", description = "Name or id") @Nullable
+                    List<String> templates,
+            @Option(names = "--in-cluster", paramLabel = "CLUSTER", description = "All templates of this cluster")
+                    @Nullable
+                    String from,
+            @Option(names = "--cluster", paramLabel = "CLUSTER", required = true, description = "Where they go")
+                    String cluster,
+            @Option(
+                            names = "--datastore",
+                            paramLabel = "NAME",
+                            description = "Default: the one with the most free space")
+                    @Nullable
+                    String datastore,
+            @Option(
+                            names = "--network",
+                            paramLabel = "FORMER=NEW",
+                            description = "A network that has another name there; repeatable")
+                    @Nullable
+                    List<String> networks) {
+        if ((templates == null) == (from == null)) {
+            throw root.wrong("name the templates, or select them with --in-cluster");
+        }
+        Session session = root.session();
+        List<Api.Volume> images = templates != null
+                ? templates.stream().map(each -> find(session, each)).toList()
+                : session.api()
+                        .read(
+                                ApiClient.query(
+                                        "/volumes", Map.of("cluster", String.valueOf(from), "template", "true")),
+                                Api.ListVolumesAnswer::new)
+                        .items();
+        if (images.isEmpty()) {
+            session.forPeople().line(session.words().of("none.templates"));
+        }
+        Api.ChangeTemplateClusterRequest body = new Api.ChangeTemplateClusterRequest()
+                .cluster(cluster)
+                .datastore(datastore)
+                .networks(networks);
+        for (Api.Volume image : images) {
+            String answer =
+                    session.api().post(ApiClient.path("volumes", image.id(), "actions", "change-cluster"), body.json());
+            int code = TaskCommands.follow(
+                    session,
+                    Json.parse(answer, Api.ChangeTemplateClusterAnswer::new).taskId(),
+                    null);
+            if (code != ExitCode.OK) {
+                return code;
+            }
+        }
+        return ExitCode.OK;
     }
 
     @Command(name = "rename", hidden = true, description = "Changes its display name")

@@ -58,7 +58,8 @@ public final class VmClusterChange {
         return set.run(name -> preview(set, name, target), name -> {
             String answer = answers.get(name);
             if (answer == null) {
-                List<String> partners = set.several() ? partnersIn(set, ask(set.session(), name, target, false)) : List.of();
+                List<String> partners =
+                        set.several() ? partnersIn(set, ask(set.session(), name, target, false)) : List.of();
                 answer = set.session()
                         .api()
                         .post(
@@ -119,7 +120,8 @@ public final class VmClusterChange {
                 found.datastore().name());
         List<String> notes = new ArrayList<>(List.of(note));
         if (!found.partners().isEmpty()) {
-            List<String> partners = found.partners().stream().map(Api.Reference::name).toList();
+            List<String> partners =
+                    found.partners().stream().map(Api.Reference::name).toList();
             notes.add(words.of("vm.changeTogether", String.join(" ", partners)));
         }
         return new VmSet.Verdict(Api.VmOperation.VERDICT_ALLOWED, notes, found.json());

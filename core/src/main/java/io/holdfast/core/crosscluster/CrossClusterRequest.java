@@ -4,6 +4,8 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.SnapshotId;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeId;
 import java.util.List;
 
 /**
@@ -59,6 +61,26 @@ public sealed interface CrossClusterRequest {
     record ReceiveTies(Ties ties, List<VmId> starts) implements CrossClusterRequest {
         public ReceiveTies {
             starts = List.copyOf(starts);
+        }
+    }
+
+    /** The source's half of the hand-over of a template. */
+    record ReleaseTemplate(VolumeId image, List<DiskCopy> copies) implements CrossClusterRequest {
+        public ReleaseTemplate {
+            copies = List.copyOf(copies);
+        }
+    }
+
+    /**
+     * The target's half.
+     *
+     * @param originals the image, and then its parts; the copies have the same order
+     */
+    record ReceiveTemplate(List<Volume> originals, String attempt, List<DiskCopy> copies, Destination destination)
+            implements CrossClusterRequest {
+        public ReceiveTemplate {
+            originals = List.copyOf(originals);
+            copies = List.copyOf(copies);
         }
     }
 

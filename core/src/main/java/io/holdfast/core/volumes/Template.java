@@ -96,6 +96,14 @@ public record Template(
                 description);
     }
 
+    /** Returns this template with its adapters in other networks. */
+    public Template withNics(UnaryOperator<List<Nic>> connect) {
+        Whole rest = whole == null
+                ? null
+                : new Whole(whole.vm().withNics(connect.apply(whole.vm().nics())), whole.otherDisks());
+        return new Template(cpuCores, memoryBytes, hardware, connect.apply(nics), slots, firmware, rest, description);
+    }
+
     public List<VolumeId> otherDisks() {
         return whole == null ? List.of() : whole.otherDisks();
     }

@@ -149,7 +149,11 @@ public record Volume(
          */
         record Download(String url, String sha256) implements Source {}
 
-        /** A disk of a VM in another cluster. Only the hand-over of that attempt makes it a disk here. */
+        /**
+         * A disk of a VM or a template in another cluster. Only the hand-over of that attempt makes it a disk here.
+         *
+         * @param vm for a template, the id of the original volume
+         */
         record Arrival(VmId vm, String attempt) implements Source {}
 
         /** An empty shared volume on a SAN: a host overwrites all that its extents have held. */

@@ -167,7 +167,10 @@ public final class Arrivals {
             }
         }
         PlanProblem problem = RestartPlanning.problem(
-                turn, vms.stream().map(vm -> RestartPlanning.startDemand(turn, vm, null)).toList());
+                turn,
+                vms.stream()
+                        .map(vm -> RestartPlanning.startDemand(turn, vm, null))
+                        .toList());
         Map<VmId, Waiting> refused = Planner.plan(problem).refused();
         for (Vm vm : vms) {
             if (refused.get(vm.id()) instanceof Waiting noHost) {

@@ -40,6 +40,8 @@ public final class CrossClusterSteps {
             case CrossClusterRequest.Receive receive -> Arrivals.receive(turn, receive, nested);
             case CrossClusterRequest.ReleaseTies release -> TieHandOver.release(turn, release.ties(), nested);
             case CrossClusterRequest.ReceiveTies receive -> TieHandOver.receive(turn, receive, nested);
+            case CrossClusterRequest.ReleaseTemplate release -> TemplateHandOver.release(turn, release, nested);
+            case CrossClusterRequest.ReceiveTemplate receive -> TemplateHandOver.receive(turn, receive);
             case CrossClusterRequest.ReleaseHost release -> HostHandOver.release(turn, release.host(), nested);
             case CrossClusterRequest.ReceiveHost receive -> HostHandOver.receive(turn, receive, nested);
         };

@@ -31,7 +31,9 @@ public final class Partners {
         List<VmId> all = new ArrayList<>(List.of(vm));
         Set<VmId> seen = new HashSet<>(all);
         for (int at = 0; at < all.size(); at++) {
-            members(stored, collect(stored, List.of(all.get(at)))).filter(seen::add).forEach(all::add);
+            members(stored, collect(stored, List.of(all.get(at))))
+                    .filter(seen::add)
+                    .forEach(all::add);
         }
         return all;
     }

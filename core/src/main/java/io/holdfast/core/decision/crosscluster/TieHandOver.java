@@ -2,7 +2,6 @@ package io.holdfast.core.decision.crosscluster;
 
 import static io.holdfast.core.decision.crosscluster.CrossClusterSteps.blocked;
 
-import io.holdfast.core.Change;
 import io.holdfast.core.Rejected;
 import io.holdfast.core.Request;
 import io.holdfast.core.StepDraft;
@@ -54,7 +53,8 @@ final class TieHandOver {
         List<Request> additions = new ArrayList<>();
         for (Rule rule : ties.rules()) {
             if (turn.rules().containsKey(rule.id())) {
-                return blocked(first, Phrase.ARRIVAL_RULE_TAKEN, cluster, rule.id().value());
+                return blocked(
+                        first, Phrase.ARRIVAL_RULE_TAKEN, cluster, rule.id().value());
             }
             additions.add(new Request.PutRule(rule));
         }

@@ -94,12 +94,11 @@ final class TraitRules {
             case ADD_ENCRYPTED_DISK -> REFUSE.when(PLAIN);
             case ADD_SHARED_DISK -> refuse(Reasons::hasCopies);
             case ADD_DEVICE -> refuse(Reasons::deviceAndReplica);
-            case CLUSTER_MIGRATION -> DEPENDS;
             case RESTART, COLD_MIGRATION -> refuse(Reasons::awaitsHome).when(AWAITS_HOME);
             case START, STOP, RESET, SUSPEND, LIVE_MIGRATION, SNAPSHOT -> ALLOW;
             case MEMORY_SNAPSHOT, SNAPSHOT_PLAN, DELETE_SNAPSHOT, REVERT, CLONE, TEMPLATE, OVA_EXPORT, BACKUP -> ALLOW;
             case DISK_EXPORT, COPY_DISK, DOWNLOAD_DISK, ADD_DISK, REMOVE_DISK, RESIZE_DISK, STORAGE_MIGRATION -> ALLOW;
-            case ADD_ADAPTER, REMOVE_ADAPTER, REPLICATE, DELETE -> ALLOW;
+            case ADD_ADAPTER, REMOVE_ADAPTER, REPLICATE, DELETE, CLUSTER_MIGRATION -> ALLOW;
         };
     }
 

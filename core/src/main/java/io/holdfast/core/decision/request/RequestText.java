@@ -28,6 +28,7 @@ record RequestText(Phrase what, String subject, About about) {
         String cluster = turn.cluster().name();
         return switch (request) {
             case Request.ChangeSettings ignored -> new RequestText(Phrase.DID_CHANGE_SETTINGS, cluster);
+            case Request.RemoveCluster _ -> new RequestText(Phrase.DID_REMOVE_CLUSTER, cluster);
             case Request.RenameCluster ignored -> new RequestText(Phrase.DID_RENAME_CLUSTER, cluster);
             case Request.RaiseCpuBaseline ignored -> new RequestText(Phrase.DID_RAISE_CPU_BASELINE, cluster);
             case Request.ChangeNetworks ignored -> new RequestText(Phrase.DID_CHANGE_NETWORKS, cluster);
@@ -187,6 +188,12 @@ record RequestText(Phrase what, String subject, About about) {
                 of(turn, Phrase.DID_RELEASE_TIES, release.ties().vms().getFirst());
             case CrossClusterRequest.ReceiveTies receive ->
                 of(turn, Phrase.DID_RECEIVE_TIES, receive.ties().vms().getFirst());
+            case CrossClusterRequest.ReleaseTemplate release ->
+                new RequestText(Phrase.DID_RELEASE_TO_CLUSTER, VolumeRequests.name(turn, release.image()));
+            case CrossClusterRequest.ReceiveTemplate receive ->
+                new RequestText(
+                        Phrase.DID_RECEIVE_FROM_CLUSTER,
+                        receive.originals().getFirst().name());
             case CrossClusterRequest.ReleaseHost(Host host) ->
                 new RequestText(Phrase.DID_RELEASE_TO_CLUSTER, host.name(), About.of(host.id()));
             case CrossClusterRequest.ReceiveHost receive ->

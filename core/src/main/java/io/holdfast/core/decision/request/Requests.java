@@ -95,6 +95,7 @@ public final class Requests {
         return switch (request) {
             case Request.ChangeSettings change -> changeSettings(turn, change);
             case Request.RenameCluster rename -> renameCluster(turn, rename.name());
+            case Request.RemoveCluster ignored -> removeCluster(turn);
             case Request.RaiseCpuBaseline raise -> CpuRequests.raise(turn, raise);
             case Request.ChangeNetworks change -> changeNetworks(turn, change.networks());
             case Request.SetAntiSpoofing set -> SwitchRequests.setAntiSpoofing(turn, set);
@@ -225,6 +226,23 @@ public final class Requests {
             turn.put(turn.cluster().withName(name));
         }
         return rejected;
+    }
+
+    /** Volumes need a datastore, and rules and services a VM. */
+    private static @Nullable Rejected removeCluster(StepDraft turn) {
+        if (!turn.hosts().isEmpty()
+                || !turn.datastores().isEmpty()
+                || !turn.vms().isEmpty()
+                || !turn.cluster().switches().isEmpty()
+                || !turn.cluster().homes().isEmpty()) {
+            return reject(
+                    Rejected.Code.CONFLICT,
+                    "cluster",
+                    Refusal.REJECT_CLUSTER_IN_USE,
+                    turn.cluster().name());
+        }
+        turn.change(new Change.RemoveCluster());
+        return null;
     }
 
     private static @Nullable Rejected changeNetworks(StepDraft turn, List<String> networks) {

@@ -48,13 +48,13 @@ import java.util.stream.Collectors;
 
 /**
  * One try to take the VMs of an order to another cluster: it copies, shuts the guests down, copies the rest, and hands
- * all VMs over at once. It lives in one process. What a try leaves behind, {@link Leftovers} takes back.
+ * all VMs over at once.
  */
-final class Attempt implements DiskTransfer.Watch, AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(200);
+final class Attempt implements CopyAttempt, DiskTransfer.Watch {
+    static final Duration LOOK = Duration.ofMillis(200);
 
     /** For what ends by itself, such as a live migration or a new leader's first reports. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration PATIENCE = Duration.ofMinutes(2);
 
     /** The guest is down meanwhile, and could run in its own cluster. */
     private static final Duration HAND_OVER_PATIENCE = Duration.ofSeconds(20);
@@ -62,14 +62,14 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
     /** Both hosts speak every second. Only the preparation of a large encrypted volume takes long, before any stop. */
     private static final Duration SILENCE_WHILE_DOWN = Duration.ofMinutes(1);
 
-    private static final Duration SILENCE = Duration.ofHours(6);
+    static final Duration SILENCE = Duration.ofHours(6);
 
     /** After a longer round the guest has written enough for another one. */
     private static final Duration SHORT_ROUND = Duration.ofSeconds(20);
 
     private static final int MOST_ROUNDS = 5;
 
-    final String id;
+    private final String id;
     private final Frame frame;
     private final Preflight preflight;
     private final VolumesFeature volumes;
@@ -102,16 +102,23 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         epoch = source.state().epoch();
     }
 
-    Progress progress() {
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public Progress progress() {
         return progress;
     }
 
-    boolean stoppedGuest() {
+    @Override
+    public boolean stoppedGuest() {
         return stoppedGuest;
     }
 
-    /** Returns when the target has the VMs. */
-    void run() throws InterruptedException {
+    @Override
+    public void run() throws InterruptedException {
         begin();
         // Those that are off go first, so that no guest is down while whole disks are copied.
         List<VmId> running = order.vms().stream().filter(this::isToRun).toList();
@@ -141,9 +148,11 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
             Map<VmId, List<DiskCopy>> all =
                     Preflight.planCopies(state, Preflight.ship(source.state(), order), datastore, id);
             planned.set(all);
-            return Preflight.addVolumes(all.values().stream().flatMap(List::stream).toList());
+            return Preflight.addVolumes(
+                    all.values().stream().flatMap(List::stream).toList());
         });
-        for (Map.Entry<VmId, List<DiskCopy>> each : Objects.requireNonNull(planned.get()).entrySet()) {
+        for (Map.Entry<VmId, List<DiskCopy>> each :
+                Objects.requireNonNull(planned.get()).entrySet()) {
             transfers.put(each.getKey(), new CopyOnWriteArrayList<>());
             for (DiskCopy copy : each.getValue()) {
                 volumes.works().awaitKey(copy.copy());
@@ -179,7 +188,7 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
     private boolean reachesDisks(State state, Datastore datastore) {
         return HostCalls.reaching(target.state(), datastore) != null
                 && Preflight.ship(state, order).stream()
-.flatMap(shipment -> shipment.disks().stream())
+                        .flatMap(shipment -> shipment.disks().stream())
                         .map(disk -> Objects.requireNonNull(state.datastores().get(disk.datastore())))
                         .allMatch(each -> HostCalls.reaching(state, each) != null);
     }
@@ -318,7 +327,8 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
 
     private Map<VmId, List<DiskCopy>> copies(Function<DiskTransfer, DiskCopy> of) {
         return order.vms().stream()
-                .collect(Collectors.toMap(vm -> vm, vm -> transfersOf(vm).stream().map(of).toList()));
+                .collect(Collectors.toMap(
+                        vm -> vm, vm -> transfersOf(vm).stream().map(of).toList()));
     }
 
     private void handOver() throws InterruptedException {
@@ -330,7 +340,11 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
             try {
                 Answer _ = Commits.await(
                         frame.clusters()
-                                .askBoth(source, release, target, (from, to) -> preflight.receipts(from, to, order, id, whole)),
+                                .askBoth(
+                                        source,
+                                        release,
+                                        target,
+                                        (from, to) -> preflight.receipts(from, to, order, id, whole)),
                         release,
                         Duration.ofNanos(Long.MAX_VALUE));
                 return;
@@ -369,8 +383,7 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         long since = frame.workers().nanos();
         requireWanted();
         while (RequestPreview.refusal(source.state(), request) instanceof Rejected refused) {
-            if (source.state().alarms().get(Message.ALARM_SHUTDOWN_IGNORED.name() + "/" + vm)
-                            instanceof Alarm ignored
+            if (source.state().alarms().get(Message.ALARM_SHUTDOWN_IGNORED.name() + "/" + vm) instanceof Alarm ignored
                     && !isToRun(vm)) {
                 throw ProblemException.said(409, null, Words.of(ignored));
             }
@@ -401,7 +414,8 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         Map<VmId, Departure> departures = source.state().stored().departures();
         if (!frame.tasks().leadsIn(epoch)
                 || !order.vms().stream()
-                        .allMatch(vm -> departures.get(vm) instanceof Departure own && own.attempt().equals(id))) {
+                        .allMatch(vm -> departures.get(vm) instanceof Departure own
+                                && own.attempt().equals(id))) {
             throw TaskText.OVERTAKEN.refusal();
         }
         Duration limit = stoppedGuest ? SILENCE_WHILE_DOWN : SILENCE;
@@ -410,8 +424,9 @@ final class Attempt implements DiskTransfer.Watch, AutoCloseable {
         }
     }
 
-    /** Frees a copy that waits for a host which takes nothing. It then finds the reason by {@link #check}. */
-    void breakOffIfDue() {
+    /** The copy then finds the reason by {@link #check}. */
+    @Override
+    public void breakOffIfDue() {
         try {
             if (copies) {
                 check();

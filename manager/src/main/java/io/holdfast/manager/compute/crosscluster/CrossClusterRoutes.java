@@ -7,8 +7,10 @@ import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.Answer;
+import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.frame.http.Answers;
 import io.holdfast.manager.frame.http.Directory;
 import io.holdfast.manager.frame.http.Page;
@@ -26,14 +28,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Takes a VM to another cluster, or tells what would refuse that. */
+/** Takes VMs or a template to another cluster, or tells what would refuse that. */
 record CrossClusterRoutes(Frame frame, Preflight preflight) {
     List<Route> routes() {
         return List.of(
                 Route.get("/vms/{vm}/cluster-change", this::preview),
-                Route.post("/vms/{vm}/actions/change-cluster", this::begin));
+                Route.post("/vms/{vm}/actions/change-cluster", this::begin),
+                Route.post("/volumes/{volume}/actions/change-cluster", this::beginTemplate));
     }
 
     private void preview(Context context) {
@@ -88,41 +92,86 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
         if (!blockers.isEmpty()) {
             throw blockers.getFirst();
         }
-        Task.Subject subject = Task.Subject.of(vm);
-        String cluster = preflight.target(order).state().cluster().name();
-        List<Task.Subject> all = Preflight.ship(found.loop().state(), order).stream()
+        List<Task.Subject> subjects = Preflight.ship(found.loop().state(), order).stream()
                 .map(each -> Task.Subject.of(each.vm()))
                 .toList();
-        all.forEach(each -> frame.tasks().lookAt(TaskKind.CLUSTER_MOVE, each));
+        submit(context, found.loop(), order, subjects, state -> {
+            Vm now = Directory.vmIn(state, "vm", vm.id().value());
+            return new Answer(202, frame.views().vms().vm(state, now).toString());
+        });
+    }
+
+    private void beginTemplate(Context context) {
+        if (frame.writes().replayed(context)) {
+            return;
+        }
+        var found = frame.directory().volume(context.pathParam("volume"));
+        Volume image = found.thing();
+        Fields fields = Fields.of(context.body());
+        Order order = read(
+                found.loop(),
+                image.name(),
+                List.of(),
+                fields.text("cluster"),
+                fields.text("datastore", ""),
+                false,
+                fields.has("networks") ? fields.texts("networks") : List.of());
+        fields.end();
+        if (image.template() == null) {
+            throw CrossClusterText.ONLY_TEMPLATES.refusal(image.name());
+        }
+        TemplatePlan _ = TemplatePlan.of(preflight, found.loop().state(), image.shownId(), order, Preflight.PREVIEW);
+        Task.Subject subject = Task.Subject.of(image);
+        submit(context, found.loop(), order, List.of(subject), _ -> new Answer(202, "{}"));
+    }
+
+    /** @param subjects the first is that of the task */
+    private void submit(
+            Context context,
+            ClusterLoop source,
+            Order order,
+            List<Task.Subject> subjects,
+            Function<State, Answer> answer) {
+        String cluster = preflight.target(order).state().cluster().name();
+        subjects.forEach(each -> frame.tasks().lookAt(TaskKind.CLUSTER_MOVE, each));
         WriteRequest write = WriteRequest.of(
                 "ChangeCluster",
                 _ -> {
-                    for (Task.Subject each : all) {
+                    for (Task.Subject each : subjects) {
                         if (frame.tasks().underWay(TaskKind.CLUSTER_MOVE, each)) {
                             throw CrossClusterText.ALREADY_MIGRATING.refusal(each.name());
                         }
                     }
                     return List.of();
                 },
-                state -> new Answer(
-                        202,
-                        frame.views()
-                                .vms()
-                                .vm(state, Directory.vmIn(state, "vm", vm.id().value()))
-                                .toString()));
-        frame.writes()
-                .submit(
-                        context,
-                        found.loop(),
-                        write.begins(_ -> NewTask.of(TaskKind.CLUSTER_MOVE, subject, cluster, order.references())));
+                answer);
+        NewTask task = NewTask.of(TaskKind.CLUSTER_MOVE, subjects.getFirst(), cluster, order.references());
+        frame.writes().submit(context, source, write.begins(_ -> task));
     }
 
     private Order read(
-            Directory.Found<Vm> found, String cluster, String datastore, boolean discardsMemory, boolean withPartners, List<String> pairs) {
+            Directory.Found<Vm> found,
+            String cluster,
+            String datastore,
+            boolean discardsMemory,
+            boolean withPartners,
+            List<String> pairs) {
+        VmId vm = found.thing().id();
+        List<VmId> vms = withPartners ? Partners.around(found.loop().state().stored(), vm) : List.of(vm);
+        return read(found.loop(), found.thing().name(), vms, cluster, datastore, discardsMemory, pairs);
+    }
+
+    private Order read(
+            ClusterLoop from,
+            String name,
+            List<VmId> vms,
+            String cluster,
+            String datastore,
+            boolean discardsMemory,
+            List<String> pairs) {
         State target = frame.directory().cluster("cluster", cluster).state();
-        if (target.cluster().id().equals(found.loop().cluster())) {
-            throw CrossClusterText.SAME_CLUSTER.refusal(
-                    found.thing().name(), target.cluster().name());
+        if (target.cluster().id().equals(from.cluster())) {
+            throw CrossClusterText.SAME_CLUSTER.refusal(name, target.cluster().name());
         }
         Map<String, String> networks = new TreeMap<>();
         for (String pair : pairs) {
@@ -133,7 +182,7 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                     || networks.put(names[0], names[1]) != null) {
                 throw ProblemException.said(400, "networks", CrossClusterText.NETWORK_PAIR.of(pair));
             }
-            Cluster source = found.loop().state().cluster();
+            Cluster source = from.state().cluster();
             if (!source.networks().contains(names[0])) {
                 throw ProblemException.said(
                         404, "networks", CrossClusterText.NETWORK_UNKNOWN.of(source.name(), names[0]));
@@ -142,8 +191,6 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
         String chosen = datastore.isEmpty()
                 ? ""
                 : Directory.datastoreIn(target, "datastore", datastore).id().value();
-        VmId vm = found.thing().id();
-        List<VmId> vms = withPartners ? Partners.around(found.loop().state().stored(), vm) : List.of(vm);
         return new Order(vms, target.cluster().id(), chosen, discardsMemory, networks);
     }
 }

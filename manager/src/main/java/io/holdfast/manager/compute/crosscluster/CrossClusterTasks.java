@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the tasks that take VMs to other clusters, a few at a time. The hand-over is the only step that lasts, so any
- * leader sees from the VM's cluster how far a task is.
+ * Drives the tasks that take VMs and templates to other clusters, a few at a time. The hand-over is the only step that
+ * lasts, so any leader sees from the subject's cluster how far a task is.
  */
 final class CrossClusterTasks implements Follower {
     /** Each copy loads both storages and this manager's network. */
@@ -51,7 +51,7 @@ final class CrossClusterTasks implements Follower {
     /** By task: how those stand whose turn has come. */
     private final Map<String, Supplier<Progress>> active = new ConcurrentHashMap<>();
 
-    private final Set<Attempt> attempts = ConcurrentHashMap.newKeySet();
+    private final Set<CopyAttempt> attempts = ConcurrentHashMap.newKeySet();
 
     CrossClusterTasks(Preflight preflight, VolumesFeature volumes) {
         this.preflight = preflight;
@@ -65,7 +65,7 @@ final class CrossClusterTasks implements Follower {
         frame.tasks().follow(TaskKind.CLUSTER_MOVE, this);
         frame.tasks().drive(TaskKind.CLUSTER_MOVE, this::beginIfDue);
         frame.workers().every("cross-cluster", Duration.ofSeconds(1), () -> {
-            attempts.forEach(Attempt::breakOffIfDue);
+            attempts.forEach(CopyAttempt::breakOffIfDue);
             leftovers.look();
         });
     }
@@ -100,11 +100,14 @@ final class CrossClusterTasks implements Follower {
         Order order = Order.of(task);
         ClusterLoop source = frame.tasks().loop(task);
         ClusterLoop target = preflight.target(order);
-        for (int number = 1; !target.state().vms().containsKey(order.vms().getFirst()); number++) {
-            if (!source.state().vms().keySet().containsAll(order.vms())) {
+        for (int number = 1; !hasSubject(target.state(), task); number++) {
+            if (!hasSubject(source.state(), task)
+                    || !source.state().vms().keySet().containsAll(order.vms())) {
                 return task.gone();
             }
-            Attempt attempt = new Attempt(preflight, volumes, task);
+            CopyAttempt attempt = order.vms().isEmpty()
+                    ? new TemplateAttempt(preflight, volumes, task)
+                    : new Attempt(preflight, volumes, task);
             ProblemException failure = tryOnce(task, attempt, source);
             if (failure == null) {
                 break;
@@ -130,11 +133,18 @@ final class CrossClusterTasks implements Follower {
         return awaitStarts(task, target, order.vms());
     }
 
-    /** Returns why the attempt has failed; null: the target has the VM. */
-    private @Nullable ProblemException tryOnce(Task task, Attempt attempt, ClusterLoop source)
+    private static boolean hasSubject(State state, Task task) {
+        String id = task.subject().id();
+        return task.subject().type().equals("vm")
+                ? state.vms().containsKey(new VmId(id))
+                : TemplatePlan.find(state, id) != null;
+    }
+
+    /** Returns why the attempt has failed; null: the target has the subject. */
+    private @Nullable ProblemException tryOnce(Task task, CopyAttempt attempt, ClusterLoop source)
             throws InterruptedException {
         boolean handedOver = false;
-        leftovers.noteBegin(attempt.id);
+        leftovers.noteBegin(attempt.id());
         attempts.add(attempt);
         active.put(task.id(), attempt::progress);
         try (attempt) {
@@ -146,7 +156,7 @@ final class CrossClusterTasks implements Follower {
             return failure;
         } finally {
             attempts.remove(attempt);
-            leftovers.noteEnd(attempt.id, handedOver);
+            leftovers.noteEnd(attempt.id(), handedOver);
         }
     }
 
@@ -189,8 +199,7 @@ final class CrossClusterTasks implements Follower {
     public Progress look(Task task, State state) {
         Supplier<Progress> own = active.get(task.id());
         Progress progress = own == null ? Progress.waiting(TaskText.WAITS_FOR_TURN.of()) : own.get();
-        return progress.cancellableIf(
-                state.vms().containsKey(new VmId(task.subject().id())));
+        return progress.cancellableIf(hasSubject(state, task));
     }
 
     @Override

@@ -6,10 +6,12 @@ import io.holdfast.manager.frame.problem.Catalogue;
 enum CrossClusterText implements Catalogue {
     COPYING_AHEAD,
     COPYING_REST,
+    COPYING_TEMPLATE,
     HANDING_OVER,
     AWAITS_BACKUP,
     TRIES_AGAIN,
     SAME_CLUSTER,
+    ONLY_TEMPLATES,
     ALREADY_MIGRATING,
     NO_DATASTORE,
     NETWORK_PAIR,

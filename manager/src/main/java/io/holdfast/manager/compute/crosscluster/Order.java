@@ -11,12 +11,11 @@ import java.util.TreeMap;
 /**
  * What a person has asked for. It is kept in the references of the task.
  *
- * @param vms the subject of the task, and then those that are tied to it
+ * @param vms the subject of the task, and then those that are tied to it; empty: the subject is a template
  * @param datastore its id; empty: the one with the most free space
  * @param networks the target's network for each of the source's that has another name there
  */
-record Order(
-        List<VmId> vms, ClusterId target, String datastore, boolean discardsMemory, Map<String, String> networks) {
+record Order(List<VmId> vms, ClusterId target, String datastore, boolean discardsMemory, Map<String, String> networks) {
     private static final int FIXED_REFERENCES = 3;
 
     /** In a pair of references, this marks a VM. No network has that name. */
@@ -24,7 +23,10 @@ record Order(
 
     static Order of(Task task) {
         List<String> said = task.references();
-        List<VmId> vms = new ArrayList<>(List.of(new VmId(task.subject().id())));
+        List<VmId> vms = new ArrayList<>();
+        if (task.subject().type().equals("vm")) {
+            vms.add(new VmId(task.subject().id()));
+        }
         Map<String, String> networks = new TreeMap<>();
         for (int at = FIXED_REFERENCES; at < said.size(); at += 2) {
             if (said.get(at).equals(PARTNER)) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans the migration of a VM to another cluster, and finds what would refuse it. It changes nothing. */
 record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
-    private static final String PREVIEW = "preview";
+    static final String PREVIEW = "preview";
 
     /**
      * @param datastore null: the target has none that takes the disks
@@ -117,7 +117,8 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
     /** The target's half of the hand-over. */
     List<Request> receipts(State from, State to, Order order, String attempt, Map<VmId, List<DiskCopy>> copies) {
         // Ties to a VM that stays are a blocker of their own.
-        boolean whole = Set.copyOf(order.vms()).containsAll(Partners.around(from.stored(), order.vms().getFirst()));
+        boolean whole = Set.copyOf(order.vms())
+                .containsAll(Partners.around(from.stored(), order.vms().getFirst()));
         Ties ties = Partners.collect(from.stored(), whole ? order.vms() : List.of());
         List<CrossClusterRequest> steps = new ArrayList<>();
         List<VmId> starts = new ArrayList<>();

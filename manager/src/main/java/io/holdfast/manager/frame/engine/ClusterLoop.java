@@ -65,6 +65,7 @@ public final class ClusterLoop implements AutoCloseable {
     private volatile boolean stopped;
     private volatile Limits limits = Limits.NONE;
     private volatile Lock namingTurn = new ReentrantLock();
+    private volatile Runnable retired = () -> {};
     private volatile CompletableFuture<Boolean> nextCommit = new CompletableFuture<>();
     private volatile @Nullable Recorder recorder;
     private volatile boolean busy;
@@ -148,6 +149,17 @@ public final class ClusterLoop implements AutoCloseable {
     void limitBy(Limits all, Lock turn) {
         limits = all;
         namingTurn = turn;
+    }
+
+    void whenRetired(Runnable forget) {
+        retired = forget;
+    }
+
+    /** The database has this cluster no more. Nothing that waits is decided. */
+    void retire() {
+        stopped = true;
+        retired.run();
+        inbox.refuseAll();
     }
 
     void recordTo(Consumer<Recording> records) {
@@ -428,6 +440,10 @@ public final class ClusterLoop implements AutoCloseable {
                     loseLeadership(now);
                     return false;
                 }
+                if (!ledger.clusters().contains(cluster)) {
+                    retire();
+                    return false;
+                }
                 state = state.reload(ledger.load(cluster));
                 lead(now, epoch.getAsLong());
                 return true;
@@ -522,6 +538,9 @@ public final class ClusterLoop implements AutoCloseable {
         }
         if (answer.attached() instanceof Answer.Attached attached) {
             attached.stored().run();
+        }
+        if (own.changes().contains(new Change.RemoveCluster())) {
+            retire();
         }
         leadAboveRaisedEpoch(own.changes(), now);
         return answer;

@@ -58,7 +58,13 @@ public final class Clusters {
             loop.recordTo(taker);
         }
         loop.limitBy((before, requests, after) -> limits.require(before, requests, after), namingTurn);
+        loop.whenRetired(() -> loops.remove(loop.cluster()));
         loops.put(loop.cluster(), loop);
+    }
+
+    /** Ends the loops of clusters that a leader has removed. */
+    public void keepOnly(List<ClusterId> stored) {
+        loops.values().stream().filter(loop -> !stored.contains(loop.cluster())).forEach(ClusterLoop::retire);
     }
 
     /** All loops, in order of cluster id. */

@@ -153,6 +153,16 @@ final class Inbox {
         return item;
     }
 
+    /** As {@link #stop}, and tells each request that nothing was done. */
+    synchronized void refuseAll() {
+        for (Item item : items.values()) {
+            if (item instanceof Item.Asked asked) {
+                asked.answer().completeExceptionally(new BusyException());
+            }
+        }
+        stop();
+    }
+
     /** Drops all that waits. */
     synchronized void stop() {
         items.clear();

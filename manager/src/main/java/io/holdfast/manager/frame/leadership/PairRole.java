@@ -93,11 +93,13 @@ public final class PairRole implements PairLeadership.RoleListener {
         if (takeover.cause() != Cause.STALL) {
             parts.hub().renew(UUID.randomUUID().toString().substring(0, 8));
         }
-        for (ClusterId cluster : ledger.clusters()) {
+        List<ClusterId> all = ledger.clusters();
+        for (ClusterId cluster : all) {
             ClusterLoop known = loop(cluster);
             ClusterLoop loop = known == null ? add(ledger.load(cluster)) : known;
             loop.takeOver(takeover.epoch(), moved ? ledger.load(cluster) : null);
         }
+        parts.clusters().keepOnly(all);
         handingOver = false;
         begun = record;
     }
@@ -182,7 +184,8 @@ public final class PairRole implements PairLeadership.RoleListener {
         if (sequence == followed) {
             return;
         }
-        for (ClusterId cluster : parts.ledger().clusters()) {
+        List<ClusterId> all = parts.ledger().clusters();
+        for (ClusterId cluster : all) {
             StoredState stored = parts.ledger().load(cluster);
             ClusterLoop known = loop(cluster);
             if (known == null) {
@@ -191,6 +194,7 @@ public final class PairRole implements PairLeadership.RoleListener {
                 known.follow(stored);
             }
         }
+        parts.clusters().keepOnly(all);
         followed = sequence;
         if (!rehearsed) {
             rehearsed = true;

@@ -203,6 +203,11 @@ final class ChangeWriter {
                         CLUSTERS,
                         Map.of(CLUSTERS.ID, put.cluster().id().value()),
                         Map.of(CLUSTERS.NAME, put.cluster().name(), CLUSTERS.CONTENT, json.write(put.cluster())));
+            case Change.RemoveCluster remove -> {
+                remove(CLUSTERS, CLUSTERS.ID, cluster.value());
+                remove(COMMIT_GAPS, COMMIT_GAPS.CLUSTER_ID, cluster.value());
+                remove(ALARMS, ALARMS.CLUSTER_ID, cluster.value());
+            }
             case Change.PutHost put ->
                 put(
                         HOSTS,

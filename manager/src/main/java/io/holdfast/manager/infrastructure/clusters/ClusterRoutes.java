@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 
 /** Clusters. */
 public final class ClusterRoutes {
-    /** As the core wants names. It is not asked before the cluster is there, and none can be removed. */
+    /** As the core wants names. It is not asked before the cluster is there. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     private final Clusters clusters;

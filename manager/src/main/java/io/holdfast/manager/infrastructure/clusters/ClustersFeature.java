@@ -19,6 +19,7 @@ public final class ClustersFeature {
                         copies,
                         frame.calls())
                 .routes());
+        frame.serve(new ClusterRemoval(frame).routes());
         frame.serve(new ClusterCpuRoutes(frame.directory(), frame.writes()).routes());
         frame.tasks().follow(TaskKind.CLUSTER_SHUTDOWN, new ClusterPowerTask(frame::wallMillis));
         frame.tasks().follow(TaskKind.CLUSTER_START, new ClusterPowerTask(frame::wallMillis));

@@ -51,7 +51,8 @@ record Sites(
         }
         // The home goes along when the VMs change their cluster, and the record follows later.
         Plan found = null;
-        for (Map.Entry<ClusterLoop, State> each : frame.clusters().statesByLoop().entrySet()) {
+        for (Map.Entry<ClusterLoop, State> each :
+                frame.clusters().statesByLoop().entrySet()) {
             ClusterId cluster = each.getKey().cluster();
             if (each.getValue().cluster().home(id) instanceof Home home
                     && (found == null || cluster.equals(stored.cluster()))) {

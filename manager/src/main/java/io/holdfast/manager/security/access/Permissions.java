@@ -164,6 +164,7 @@ public final class Permissions {
             administrator     POST   /clusters                                                two-if
             viewer            GET    /clusters/{cluster}                             cluster
             administrator     PATCH  /clusters/{cluster}                             cluster  two-if
+            administrator     DELETE /clusters/{cluster}                                      two
             administrator     POST   /clusters/{cluster}/actions/release-brake       cluster  two
             viewer            GET    /clusters/{cluster}/cpu                         cluster
             administrator     POST   /clusters/{cluster}/actions/raise-cpu           cluster  one
@@ -236,6 +237,7 @@ public final class Permissions {
             viewer            GET    /volumes                                        folder
             operator          POST   /volumes                                        cluster  two-if
             operator          POST   /volumes/{volume}/actions/move                  cluster  two-if
+            administrator     POST   /volumes/{volume}/actions/change-cluster                 one
             viewer            GET    /volumes/{volume}                               folder
             operator          GET    /volumes/{volume}/content                       cluster
             operator          PUT    /volumes/{volume}/content                       cluster  one

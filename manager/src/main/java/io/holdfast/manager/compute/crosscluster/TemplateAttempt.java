@@ -1,0 +1,170 @@
+package io.holdfast.manager.compute.crosscluster;
+
+import io.holdfast.core.State;
+import io.holdfast.core.crosscluster.DiskCopy;
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.manager.frame.Frame;
+import io.holdfast.manager.frame.commit.Commits;
+import io.holdfast.manager.frame.engine.Answer;
+import io.holdfast.manager.frame.engine.ClusterLoop;
+import io.holdfast.manager.frame.engine.Submission;
+import io.holdfast.manager.frame.link.HostCalls;
+import io.holdfast.manager.frame.problem.ProblemException;
+import io.holdfast.manager.frame.problem.ProblemText;
+import io.holdfast.manager.frame.problem.Words;
+import io.holdfast.manager.frame.tasks.Progress;
+import io.holdfast.manager.frame.tasks.Task;
+import io.holdfast.manager.frame.tasks.TaskText;
+import io.holdfast.manager.storage.volumes.VolumesFeature;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One try to take a template to another cluster. It can be deployed in its own cluster until the hand-over. */
+final class TemplateAttempt implements CopyAttempt, DiskTransfer.Watch {
+    private final String id;
+    private final Frame frame;
+    private final Preflight preflight;
+    private final VolumesFeature volumes;
+    private final Task task;
+    private final Order order;
+    private final ClusterLoop source;
+    private final ClusterLoop target;
+    private final long epoch;
+    private final List<DiskTransfer> transfers = new CopyOnWriteArrayList<>();
+
+    private volatile Progress progress = Progress.running(TaskText.PREPARING.of());
+    private volatile long heardNanos;
+    private volatile @Nullable ProblemException brokenOff;
+    private long doneBytes;
+    private long wholeBytes;
+
+    TemplateAttempt(Preflight preflight, VolumesFeature volumes, Task task) {
+        this.preflight = preflight;
+        this.volumes = volumes;
+        this.task = task;
+        frame = preflight.frame();
+        id = task.id() + "/" + UUID.randomUUID();
+        order = Order.of(task);
+        source = frame.tasks().loop(task);
+        target = preflight.target(order);
+        epoch = source.state().epoch();
+        heardNanos = frame.workers().nanos();
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public Progress progress() {
+        return progress;
+    }
+
+    @Override
+    public boolean stoppedGuest() {
+        return false;
+    }
+
+    @Override
+    public void run() throws InterruptedException {
+        TemplatePlan plan = patiently(this::plan);
+        Commits.store(target, task.actor(), "AddVolume", Preflight.addVolumes(plan.copies()));
+        wholeBytes = plan.copies().stream()
+                .mapToLong(copy -> copy.original().sizeBytes())
+                .sum();
+        progress = Progress.running(CrossClusterText.COPYING_TEMPLATE.of());
+        for (DiskCopy copy : plan.copies()) {
+            volumes.works().awaitKey(copy.copy());
+            transfers.add(new DiskTransfer(frame.sessions(), target.state(), copy, this));
+            transfers.getLast().sendRest(source.state());
+            doneBytes += copy.original().sizeBytes();
+        }
+        progress = Progress.running(CrossClusterText.HANDING_OVER.of());
+        TemplatePlan whole = plan.with(transfers.stream()
+                .map(each -> Objects.requireNonNull(each.whole()))
+                .toList());
+        Answer _ = patiently(() -> handOver(whole));
+    }
+
+    private TemplatePlan plan() {
+        TemplatePlan plan =
+                TemplatePlan.of(preflight, source.state(), task.subject().id(), order, id);
+        for (DiskCopy copy : plan.copies()) {
+            requireHost(source.state(), copy.original().datastore());
+            requireHost(target.state(), copy.copy().datastore());
+        }
+        return plan;
+    }
+
+    private void requireHost(State state, DatastoreId where) {
+        if (state.datastores().get(where) instanceof Datastore datastore
+                && HostCalls.reaching(state, datastore) == null) {
+            throw ProblemException.of(ProblemText.VOLUME_NO_HOST, task.subject().name(), datastore.name());
+        }
+    }
+
+    private Answer handOver(TemplatePlan plan) {
+        Submission release =
+                Submission.unanswered(task.actor(), "HandOverTemplate", state -> List.of(plan.release(state)), null);
+        return Commits.await(
+                frame.clusters().askBoth(source, release, target, (from, _) -> List.of(plan.receipt(from))),
+                release,
+                Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    /** A new leader has yet to hear from the hosts, and a deployment may still read the template. */
+    private <T> T patiently(Supplier<T> step) throws InterruptedException {
+        long since = frame.workers().nanos();
+        while (true) {
+            breakOffIfDue();
+            check();
+            try {
+                return step.get();
+            } catch (ProblemException refused) {
+                if (Commits.undecided(refused) || frame.workers().nanos() - since > Attempt.PATIENCE.toNanos()) {
+                    throw refused;
+                }
+                progress = Progress.waiting(Words.of(refused));
+                frame.workers().sleep(Attempt.LOOK.multipliedBy(5));
+            }
+        }
+    }
+
+    @Override
+    public void advanced(long offset) {
+        heardNanos = frame.workers().nanos();
+        progress = progress.at(doneBytes + offset, wholeBytes);
+        check();
+    }
+
+    @Override
+    public void check() {
+        if (brokenOff instanceof ProblemException why) {
+            throw why;
+        }
+    }
+
+    @Override
+    public void breakOffIfDue() {
+        if (!frame.tasks().leadsIn(epoch) || CrossClusterTasks.isCancelled(frame, task)) {
+            brokenOff = TaskText.OVERTAKEN.refusal();
+        } else if (frame.workers().nanos() - heardNanos > Attempt.SILENCE.toNanos()) {
+            brokenOff = CrossClusterText.COPY_STALLED.refusal(Attempt.SILENCE.toMinutes());
+        }
+        if (brokenOff != null) {
+            close();
+        }
+    }
+
+    @Override
+    public void close() {
+        transfers.forEach(DiskTransfer::close);
+    }
+}
