@@ -73,7 +73,8 @@ final class HostChecks {
                 scope.network(),
                 scope.repository(),
                 scope.encrypts(),
-                scope.otherCluster());
+                scope.otherCluster(),
+                scope.spare());
     }
 
     private boolean works(Api.Reference host, Api.Datastore datastore) {

@@ -64,7 +64,7 @@ record Selftest(Requests requests, Journal journal, TestVms vms, BooleanSupplier
             }
             Case next = cases.get(number);
             Api.Reference host = scope.host(number);
-            Api.Datastore datastore = scope.datastore(next.storage(), number);
+            Api.Datastore datastore = scope.datastore(next, number);
             boolean passed = journal.step(next.title(), new Place(host.name(), datastore.name()), () -> {
                 CaseRun.play(next, vms, scope, host, datastore, refusals);
                 vms.deleteVms();

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -69,6 +70,12 @@ public final class SelftestCommand implements Callable<Integer> {
     private String otherCluster = "";
 
     @Option(
+            names = "--evacuate",
+            paramLabel = "DATASTORE",
+            description = "Also test evacuations of this datastore, which must be empty")
+    private String evacuated = "";
+
+    @Option(
             names = "--power-off",
             paramLabel = "HOST",
             split = ",",
@@ -91,6 +98,7 @@ public final class SelftestCommand implements Callable<Integer> {
                 || !networks.isEmpty()
                 || !repository.isEmpty()
                 || !poweredOff.isEmpty()
+                || !evacuated.isEmpty()
                 || !otherCluster.isEmpty();
         if ((onlyReport && onlyCleanUp) || ((onlyReport || onlyCleanUp) && tests)) {
             throw root.wrong("--report and --clean-up test nothing; use each alone, or with --cluster");
@@ -217,7 +225,22 @@ public final class SelftestCommand implements Callable<Integer> {
                 network,
                 repository,
                 session.api().read("/encryption", Api.Encryption::new).state().equals(Api.Encryption.STATE_READY),
-                otherCluster);
+                otherCluster,
+                evacuated.isEmpty() ? Set.of() : Set.of(findSpare(session, withVolumes)));
+    }
+
+    /** What an interrupted self-test has left does not count, for it is deleted first. */
+    private String findSpare(Session session, List<Api.Datastore> datastores) {
+        List<String> names = datastores.stream().map(Api.Datastore::name).toList();
+        requireAmong("--evacuate", evacuated, names);
+        String id = datastores.get(names.indexOf(evacuated)).id();
+        Stream<String> users = Stream.concat(
+                session.api().read("/volumes?datastore=" + id, Api.ListVolumesAnswer::new).items().stream()
+                        .map(Api.Volume::name),
+                session.api().read("/vms?datastore=" + id, Api.ListVmsAnswer::new).items().stream()
+                        .map(Api.Vm::name));
+        refuseIf(users.anyMatch(name -> !name.startsWith(OwnObjects.PREFIX)), "inUseAndNotSpare", evacuated);
+        return id;
     }
 
     private void requireAmong(String option, String name, List<String> known) {

@@ -24,7 +24,9 @@ public record Case(Operation operation, List<Factor> factors) {
     }
 
     boolean migratesDisk() {
-        return operation == Operation.STORAGE_MIGRATION || factors.contains(Work.DISK_MIGRATING);
+        return operation == Operation.STORAGE_MIGRATION
+                || operation == Operation.EVACUATION
+                || factors.contains(Work.DISK_MIGRATING);
     }
 
     /** Whether one VM can be in all of this, and the operation must succeed there. */

@@ -40,6 +40,7 @@ final class CopyOperations {
                 .priority("never");
         return Attempt.of(vm.requests.begin("POST", "/volumes", template)).proof(() -> {
             migrateTemplate(vm, template.name());
+            changeClusterOfTemplate(vm, template.name());
             TestVm deployed = vm.vms.awaited(vm.scope, vm.datastore, body, saved);
             Api.Vm made = deployed.read();
             WalkFailure.require(
@@ -60,6 +61,21 @@ final class CopyOperations {
             vm.vms.own.update();
             WalkFailure.require(
                     vm.requests.read(path, Api.Volume::new).datastore().id().equals(target), "noEffect");
+        }
+    }
+
+    /** There and back, if there is another cluster. */
+    private static void changeClusterOfTemplate(TestVm vm, String name) {
+        if (vm.scope.lacks(Operation.CLUSTER_MIGRATION).isEmpty()) {
+            String path = ApiClient.path("volumes", name, "actions", "change-cluster");
+            for (Api.ChangeTemplateClusterRequest way : List.of(
+                    new Api.ChangeTemplateClusterRequest().cluster(vm.scope.otherCluster()),
+                    new Api.ChangeTemplateClusterRequest()
+                            .cluster(vm.scope.cluster())
+                            .datastore(vm.datastore.id()))) {
+                vm.requests.finish(vm.requests.begin("POST", path, way));
+                vm.vms.own.update();
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.holdfast.cli.walk;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
+import java.util.List;
 import java.util.Map;
 
 /** The {@link Operation}s that change a VM's disks and adapters. */
@@ -58,13 +59,44 @@ final class DeviceOperations {
             Api.Disk moved = vm.dataDisk();
             WalkFailure.require(
                     moved.datastore().id().equals(target) && !moved.volume().equals(former), "noEffect");
-            if (vm.inSnapshot instanceof Content saved) {
-                vm.stop();
-                vm.requests.finish(SnapshotOperations.revert(vm).task());
-                vm.content = saved;
-                vm.check();
-            }
+            requireSnapshotKept(vm);
         });
+    }
+
+    /** Empties the VM's datastore into the next one. The guest's image goes along. */
+    static Attempt evacuate(TestVm vm) {
+        String path = ApiClient.path("datastores", vm.datastore.id());
+        String target = vm.scope.datastoreAfter(vm.datastore).id();
+        for (Api.EvacuationItem item : vm.requests
+                .read(path + "/evacuation?to=" + target, Api.Evacuation::new)
+                .items()) {
+            WalkFailure.require(
+                    item.name().startsWith(OwnObjects.PREFIX), "notSpare", vm.datastore.name(), item.name());
+        }
+        vm.vms.forgetImage(vm.datastore);
+        return Attempt.of(vm.requests.begin(
+                        "POST", path + "/actions/evacuate", new Api.EvacuateDatastoreRequest().to(target)))
+                .proof(() -> {
+                    List<Api.Volume> left = vm.requests
+                            .read("/volumes?datastore=" + vm.datastore.id(), Api.ListVolumesAnswer::new)
+                            .items();
+                    WalkFailure.require(
+                            left.isEmpty()
+                                    && vm.read().disks().stream()
+                                            .allMatch(disk ->
+                                                    disk.datastore().id().equals(target)),
+                            "noEffect");
+                    requireSnapshotKept(vm);
+                });
+    }
+
+    private static void requireSnapshotKept(TestVm vm) {
+        if (vm.inSnapshot instanceof Content saved) {
+            vm.stop();
+            vm.requests.finish(SnapshotOperations.revert(vm).task());
+            vm.content = saved;
+            vm.check();
+        }
     }
 
     static Attempt addAdapter(TestVm vm) {

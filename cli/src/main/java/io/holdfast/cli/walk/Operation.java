@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Those operations of the core's table that need neither a host device nor a second site. */
+/** The operations of the core's table that need neither a host device nor a second site, and the evacuation. */
 public enum Operation {
     START(PowerOperations::start),
     STOP(PowerOperations::stop),
@@ -38,7 +38,8 @@ public enum Operation {
     ADD_ADAPTER(DeviceOperations::addAdapter),
     REMOVE_ADAPTER(DeviceOperations::removeAdapter),
     ENCRYPT(DeviceOperations::encrypt),
-    DELETE(PowerOperations::delete);
+    DELETE(PowerOperations::delete),
+    EVACUATION(DeviceOperations::evacuate);
 
     private final Function<TestVm, Attempt> request;
 
@@ -67,6 +68,9 @@ public enum Operation {
     }
 
     public Bilingual title() {
+        if (this == EVACUATION) {
+            return Bilingual.of("evacuation");
+        }
         VmOperation same = VmOperation.valueOf(name());
         return new Bilingual(same.english(), same.chinese());
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * could lose sight of one, so a later walk can clean up after one that was killed.
  */
 public final class OwnObjects {
-    private static final String PREFIX = "selftest-";
+    public static final String PREFIX = "selftest-";
     static final String VM = Api.SelftestObject.KIND_VM;
     static final String VOLUME = Api.SelftestObject.KIND_VOLUME;
     private static final String BACKUPS = Api.SelftestObject.KIND_BACKUPS;

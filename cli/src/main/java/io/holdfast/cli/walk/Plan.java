@@ -1,5 +1,6 @@
 package io.holdfast.cli.walk;
 
+import io.holdfast.api.Api;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -11,28 +12,35 @@ import java.util.stream.Stream;
 
 /** Chooses few cases that cover each allowed pair. The same scope and faults always give the same cases. */
 public final class Plan {
+    private final Scope scope;
     private final List<Factor> factors;
     private final Set<String> covered = new HashSet<>();
 
     /** Only spreads the factors over the cases. */
     private final Random random = new Random(1);
 
-    private Plan(List<Factor> factors) {
+    /** Only some scopes have evacuations, and that changes none of their other cases. */
+    private final Random ofEvacuations = new Random(1);
+
+    private Plan(Scope scope, List<Factor> factors) {
+        this.scope = scope;
         this.factors = factors;
     }
 
     /** Each operation comes once before any comes again, so a walk that is cut short has still tried them all. */
     public static List<Case> cases(Scope scope, List<Fault> faults) {
-        Plan plan = new Plan(Stream.<List<? extends Factor>>of(
-                        List.of(Work.values()),
-                        faults,
-                        List.of(Power.values()),
-                        storages(scope),
-                        List.of(Trait.values()))
-                .<Factor>flatMap(List::stream)
-                .filter(factor -> factor.madeBy().flatMap(scope::lacks).isEmpty()
-                        && (factor != Trait.ENCRYPTED || scope.encrypts()))
-                .toList());
+        Plan plan = new Plan(
+                scope,
+                Stream.<List<? extends Factor>>of(
+                                List.of(Work.values()),
+                                faults,
+                                List.of(Power.values()),
+                                storages(scope.datastores()),
+                                List.of(Trait.values()))
+                        .<Factor>flatMap(List::stream)
+                        .filter(factor -> factor.madeBy().flatMap(scope::lacks).isEmpty()
+                                && (factor != Trait.ENCRYPTED || scope.encrypts()))
+                        .toList());
         List<Case> cases = new ArrayList<>();
         for (int before = -1; before < cases.size(); ) {
             before = cases.size();
@@ -47,13 +55,13 @@ public final class Plan {
     public static List<Case> plainCases(Scope scope) {
         return Stream.of(Operation.values())
                 .filter(operation -> scope.lacks(operation).isEmpty())
-                .flatMap(operation -> storages(scope).stream()
+                .flatMap(operation -> storages(scope.datastoresFor(operation)).stream()
                         .flatMap(storage -> completed(plainest(operation), List.of(storage)).stream()))
                 .toList();
     }
 
-    private static List<Storage> storages(Scope scope) {
-        return scope.datastores().stream()
+    private static List<Storage> storages(List<Api.Datastore> datastores) {
+        return datastores.stream()
                 .flatMap(datastore -> Storage.of(datastore).stream())
                 .distinct()
                 .sorted()
@@ -67,7 +75,9 @@ public final class Plan {
     /** Takes in each uncovered factor that still leaves a possible case. */
     private Optional<Case> next(Operation operation) {
         List<Factor> shuffled = new ArrayList<>(factors);
-        Collections.shuffle(shuffled, random);
+        List<Storage> usable = storages(scope.datastoresFor(operation));
+        shuffled.removeIf(factor -> factor instanceof Storage storage && !usable.contains(storage));
+        Collections.shuffle(shuffled, operation == Operation.EVACUATION ? ofEvacuations : random);
         Case chosen = plainest(operation);
         for (Factor factor : shuffled) {
             if (!covered.containsAll(new Case(operation, List.of(factor)).pairs())

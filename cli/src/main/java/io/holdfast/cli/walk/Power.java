@@ -32,6 +32,8 @@ public enum Power implements Factor {
         return switch (operation) {
             case START -> this != RUNNING;
             case STOP -> this == RUNNING;
+            // It would wait for a person wherever the target can't hold saved memory.
+            case EVACUATION -> this != SUSPENDED;
             case ENCRYPT, ADD_SHARED_DISK -> this == OFF;
             default -> !refused.contains(operation);
         };

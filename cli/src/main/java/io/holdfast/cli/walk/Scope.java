@@ -3,6 +3,7 @@ package io.holdfast.cli.walk;
 import io.holdfast.api.Api;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The part of a cluster that a walk uses.
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param network empty: the test VMs get no adapter
  * @param repository empty: no backup is made
  * @param otherCluster empty: no VM leaves the cluster
+ * @param spare the ids of the datastores that may be evacuated, because they hold nothing else
  */
 public record Scope(
         String cluster,
@@ -19,7 +21,8 @@ public record Scope(
         String network,
         String repository,
         boolean encrypts,
-        String otherCluster) {
+        String otherCluster,
+        Set<String> spare) {
     public Scope(
             String cluster,
             List<Api.Reference> hosts,
@@ -27,11 +30,22 @@ public record Scope(
             String network,
             String repository,
             boolean encrypts) {
-        this(cluster, hosts, datastores, network, repository, encrypts, "");
+        this(cluster, hosts, datastores, network, repository, encrypts, "", Set.of());
     }
 
     public Scope withOtherCluster(String other) {
-        return new Scope(cluster, hosts, datastores, network, repository, encrypts, other);
+        return new Scope(cluster, hosts, datastores, network, repository, encrypts, other, spare);
+    }
+
+    public Scope withSpare(Set<String> ids) {
+        return new Scope(cluster, hosts, datastores, network, repository, encrypts, otherCluster, ids);
+    }
+
+    /** Those on which the VM of this operation may lie. */
+    List<Api.Datastore> datastoresFor(Operation operation) {
+        return datastores.stream()
+                .filter(each -> operation != Operation.EVACUATION || spare.contains(each.id()))
+                .toList();
     }
 
     /** Why an operation can't be tried here. */
@@ -40,6 +54,10 @@ public record Scope(
             case LIVE_MIGRATION, COLD_MIGRATION -> hosts.size() < 2 ? "needsHosts" : "";
             case CLUSTER_MIGRATION -> otherCluster.isEmpty() ? "needsCluster" : "";
             case STORAGE_MIGRATION -> datastores.size() < 2 ? "needsDatastores" : "";
+            case EVACUATION ->
+                datastores.size() < 2
+                        ? "needsDatastores"
+                        : datastoresFor(operation).isEmpty() ? "needsSpare" : "";
             case ADD_ADAPTER, REMOVE_ADAPTER -> network.isEmpty() ? "needsNetwork" : "";
             case BACKUP -> repository.isEmpty() ? "needsRepository" : "";
             case ENCRYPT, ADD_ENCRYPTED_DISK -> encrypts ? "" : "needsKeys";
@@ -53,9 +71,9 @@ public record Scope(
         return hosts.get(number % hosts.size());
     }
 
-    public Api.Datastore datastore(Storage kind, int number) {
-        List<Api.Datastore> fitting = datastores.stream()
-                .filter(each -> Storage.of(each).equals(Optional.of(kind)))
+    public Api.Datastore datastore(Case played, int number) {
+        List<Api.Datastore> fitting = datastoresFor(played.operation()).stream()
+                .filter(each -> Storage.of(each).equals(Optional.of(played.storage())))
                 .toList();
         return fitting.get(number / hosts.size() % fitting.size());
     }

@@ -110,6 +110,11 @@ public final class TestVms {
         }
     }
 
+    /** The image of this datastore is deleted with the VMs, and the next VM there gets a new one. */
+    void forgetImage(Api.Datastore datastore) {
+        images.remove(datastore.id());
+    }
+
     /** Keeps the images. */
     public void deleteVms() {
         made.forEach(TestVm::hangUp);

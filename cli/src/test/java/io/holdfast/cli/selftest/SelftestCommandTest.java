@@ -13,7 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SelftestCommandTest {
     private final RecordedServer server = new RecordedServer()
             .text("GET /clusters", 200, "{\"items\": [{\"id\": \"c\", \"name\": \"east\", \"startTimeoutMillis\": 1}]}")
-            .text("GET /datastores", 200, "{\"items\": [{\"nfs\": {}}]}")
+            .text("GET /datastores", 200, "{\"items\": [{\"name\": \"store\", \"nfs\": {}}]}")
+            .text("GET /volumes", 200, "{\"items\": [{\"name\": \"db-disk0\"}]}")
+            .text("GET /vms", 200, "{\"items\": []}")
+            .text("GET /encryption", 200, "{}")
             .text("GET /hosts", 200, "{\"items\": [{\"name\": \"host1\", \"vmCount\": 1}]}")
             .text("GET /backup-repositories", 200, "{\"items\": [{\"name\": \"vault\", \"appendOnly\": true}]}")
             .text("GET /clusters/c/selftest", 200, """
@@ -43,6 +46,8 @@ class SelftestCommandTest {
         "--report --clean-up, test nothing",
         "--power-off host1, runs other VMs",
         "--power-off host9, choose one of host1",
+        "--evacuate store, is in use",
+        "--evacuate other, choose one of store",
         "--network x, there is none",
         "--repository vault, append-only"
     })

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -19,19 +20,17 @@ class PlanTest {
     private static final Fault FAULT = new Fault("power-cut", true, () -> {}, _ -> {});
 
     private static Api.Datastore datastore(String kind) {
-        return Json.parse("{\"" + kind + "\": {}}", Api.Datastore::new);
+        return Json.parse("{\"id\": \"%1$s\", \"%1$s\": {}}".formatted(kind), Api.Datastore::new);
     }
 
     private static List<Case> whole() {
+        return withSpare("nfs", "ceph");
+    }
+
+    private static List<Case> withSpare(String... spare) {
+        List<Api.Datastore> datastores = List.of(datastore("nfs"), datastore("ceph"));
         return Plan.cases(
-                new Scope(
-                        "c",
-                        List.of(HOST, HOST),
-                        List.of(datastore("nfs"), datastore("ceph")),
-                        "business",
-                        "nas",
-                        true,
-                        "other"),
+                new Scope("c", List.of(HOST, HOST), datastores, "business", "nas", true, "other", Set.of(spare)),
                 List.of(FAULT));
     }
 
@@ -59,7 +58,8 @@ class PlanTest {
 
     @Test
     void plainCasesCoverEachPairWithStorageWithoutWorkOrFaults() {
-        Scope san = new Scope("c", List.of(HOST, HOST), List.of(datastore("san")), "business", "nas", true, "other");
+        Scope san = new Scope(
+                "c", List.of(HOST, HOST), List.of(datastore("san")), "business", "nas", true, "other", Set.of());
         List<Case> plain = Plan.plainCases(san);
         assertThat(pairs(plain))
                 .filteredOn(pair -> pair.endsWith("/san"))
@@ -81,7 +81,18 @@ class PlanTest {
     void aNewOperationOfTheCoreJoinsTheWalk() {
         assertThat(Stream.concat(Stream.of(Operation.values()).map(Enum::name), Stream.of("ADD_DEVICE", "REPLICATE")))
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(VmOperation.values()).map(Enum::name).toList());
+                        Stream.concat(Stream.of(VmOperation.values()).map(Enum::name), Stream.of("EVACUATION"))
+                                .toList());
+    }
+
+    @Test
+    void onlyASpareDatastoreIsEvacuated() {
+        assertThat(pairs(withSpare("nfs")))
+                .contains("evacuation/nfs", "evacuation/snapshots", "evacuation/power-cut")
+                .doesNotContain("evacuation/ceph");
+        assertThat(withSpare("nfs"))
+                .filteredOn(each -> each.operation() != Operation.EVACUATION)
+                .isEqualTo(withSpare());
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -242,17 +243,23 @@ public final class ClusterChangeStory {
                 new ApiClient(site.server(), "en", RootKey.value()), Duration.ofMillis(2 * site.patienceMillis()));
         Api.Reference host = new Api.Reference(site.client().get("/hosts/host1"));
         Api.Datastore datastore = new Api.Datastore(site.client().get("/datastores/" + ONE));
-        Scope scope = new Scope("default", List.of(host), List.of(datastore), "", Site.REPOSITORY, true, "gen2");
+        Scope scope = new Scope("default", List.of(host), List.of(datastore), "", Site.REPOSITORY, true)
+                .withOtherCluster("gen2");
         TestVms vms = new TestVms(requests, new OwnObjects(requests, List.of(), _ -> {}));
         Set<String> refusals = new HashSet<>();
-        for (Case next : Plan.cases(scope, List.of())) {
-            if (next.operation() == Operation.CLUSTER_MIGRATION) {
-                Cluster.step(progress, next.title().english(), _ -> {
-                    CaseRun.play(next, vms, scope, host, datastore, refusals);
-                    vms.deleteVms();
-                    return "there and back";
-                });
-            }
+        List<Case> cases = Stream.concat(
+                        Plan.cases(scope, List.of()).stream()
+                                .filter(each -> each.operation() == Operation.CLUSTER_MIGRATION),
+                        Plan.cases(scope, List.of()).stream()
+                                .filter(each -> each.operation() == Operation.TEMPLATE)
+                                .limit(1))
+                .toList();
+        for (Case next : cases) {
+            Cluster.step(progress, next.title().english(), _ -> {
+                CaseRun.play(next, vms, scope, host, datastore, refusals);
+                vms.deleteVms();
+                return "there and back";
+            });
         }
     }
 

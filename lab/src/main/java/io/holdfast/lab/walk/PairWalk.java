@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -57,15 +58,11 @@ public final class PairWalk {
         requests = new Requests(api, Duration.ofMillis(site.patienceMillis()));
         List<Api.Reference> hosts =
                 site.client().items("/hosts").stream().map(Api.Reference::new).toList();
-        scope = new Scope(
-                "default",
-                hosts,
-                site.client().items("/datastores").stream()
-                        .map(Api.Datastore::new)
-                        .toList(),
-                site.network(),
-                Site.REPOSITORY,
-                true);
+        List<Api.Datastore> datastores = site.client().items("/datastores").stream()
+                .map(Api.Datastore::new)
+                .toList();
+        scope = new Scope("default", hosts, datastores, site.network(), Site.REPOSITORY, true)
+                .withSpare(datastores.stream().map(Api.Datastore::id).collect(Collectors.toSet()));
         vms = newVms();
     }
 
@@ -128,8 +125,7 @@ public final class PairWalk {
         Set<String> before = inventory();
         attempt(
                 found,
-                () -> CaseRun.play(
-                        next, vms, scope, scope.host(number), scope.datastore(next.storage(), number), refusals));
+                () -> CaseRun.play(next, vms, scope, scope.host(number), scope.datastore(next, number), refusals));
         if (!attempt(found, vms::deleteVms)) {
             // What can't be deleted must not fail the later cases too.
             vms = newVms();
