@@ -13,7 +13,12 @@ interface Named {
  * The thing that the address `folder/name` names, asked for again and again. When it is renamed, the address follows.
  * When it is removed, the page gives way to `list`.
  */
-export function useThing<T extends Named>(folder: string, name: string, load: (nameOrId: string) => Promise<T>, list = folder) {
+export function useThing<T extends Named>(
+  folder: string,
+  name: string,
+  load: (nameOrId: string) => Promise<T>,
+  list = folder,
+) {
   const queries = useQueryClient();
   const navigate = useNavigate();
   const queryKey = ["thing", folder, name];

@@ -98,7 +98,8 @@ export const vmPageEn = {
     discardMemory: "Discard the memory in snapshots, and keep their disks",
     blocked: "These VMs stay where they are",
     restarts: "VMs that restart once: {{number}}",
-    together: "VMs that a rule, a service or a recovery plan ties together take it along. They are down at the same time.",
+    together:
+      "VMs that a rule, a service or a recovery plan ties together take it along. They are down at the same time.",
     templateMeans: "All its disks are copied. It keeps its name, and is then deployed only in that cluster.",
   },
   vmMove: {

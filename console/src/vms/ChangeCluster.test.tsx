@@ -21,7 +21,8 @@ function listen() {
     const blockers = request.url.includes("/db/") ? [{ text: { en: "db shares a disk.", zh: "有共享磁盘。" } }] : [];
     const other = request.url.includes("/left/") ? "right" : request.url.includes("/right/") ? "left" : undefined;
     const partners = other ? [{ id: other, name: other }] : [];
-    if (other && !request.url.includes("withPartners=true")) blockers.push({ text: { en: "It is tied.", zh: "有关联。" } });
+    if (other && !request.url.includes("withPartners=true"))
+      blockers.push({ text: { en: "It is tied.", zh: "有关联。" } });
     return Response.json({ items: [], restarts: true, partners, blockers });
   });
   return sent;

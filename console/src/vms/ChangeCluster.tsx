@@ -172,9 +172,14 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
 
 export function ChangeTemplateCluster(props: DialogProps<Volume>) {
   const words = useWords();
-  const { target, homes, field } = useTarget(props.things.map(({ template }) => ({ clusterId: template?.cluster ?? "" })));
+  const { target, homes, field } = useTarget(
+    props.things.map(({ template }) => ({ clusterId: template?.cluster ?? "" })),
+  );
   const { datastore, datastoreField } = useDatastore(target?.id);
-  const { lacking, networks, networkFields } = useNetworks([...new Set(homes.flatMap((home) => home.networks))], target);
+  const { lacking, networks, networkFields } = useNetworks(
+    [...new Set(homes.flatMap((home) => home.networks))],
+    target,
+  );
   const send = async (image: Volume) => {
     const asked = { params: { path: { volume: image.id } }, body: { cluster: target?.id ?? "", datastore, networks } };
     return unwrap("move", await client.POST("/volumes/{volume}/actions/change-cluster", asked));
