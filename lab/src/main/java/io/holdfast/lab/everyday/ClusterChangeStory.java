@@ -21,6 +21,7 @@ import io.holdfast.lab.system.Waiting;
 import io.holdfast.lab.walk.Site;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -247,13 +247,13 @@ public final class ClusterChangeStory {
                 .withOtherCluster("gen2");
         TestVms vms = new TestVms(requests, new OwnObjects(requests, List.of(), _ -> {}));
         Set<String> refusals = new HashSet<>();
-        List<Case> cases = Stream.concat(
-                        Plan.cases(scope, List.of()).stream()
-                                .filter(each -> each.operation() == Operation.CLUSTER_MIGRATION),
-                        Plan.cases(scope, List.of()).stream()
-                                .filter(each -> each.operation() == Operation.TEMPLATE)
-                                .limit(1))
-                .toList();
+        List<Case> cases = new ArrayList<>(Plan.cases(scope, List.of()));
+        cases.removeIf(each -> each.operation() != Operation.CLUSTER_MIGRATION);
+        for (Case plain : Plan.plainCases(scope)) {
+            if (plain.operation() == Operation.TEMPLATE) {
+                cases.add(plain);
+            }
+        }
         for (Case next : cases) {
             Cluster.step(progress, next.title().english(), _ -> {
                 CaseRun.play(next, vms, scope, host, datastore, refusals);
