@@ -84,9 +84,8 @@ public final class EstateBenchmark {
         try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, false);
                 PlayedFleet fleet = new PlayedFleet(manager)) {
             PlayedFleet.await("the manager leads", manager::leads);
-            fleet.build(hosts, VMS_EACH);
             // Each failover would wait 30 s for writes in flight, and any delay would hide in that wait.
-            manager.send("PATCH", "/datastores/load0", "{'inFlightMillis': 0}");
+            fleet.build(hosts, VMS_EACH, false);
             String lastVm = "host" + (hosts - 1) + "-vm" + (VMS_EACH - 1);
             List<Double> reads =
                     PATHS.stream().map(path -> measure(manager, path, lastVm)).toList();

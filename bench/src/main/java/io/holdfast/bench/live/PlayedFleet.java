@@ -45,6 +45,11 @@ final class PlayedFleet implements AutoCloseable {
     }
 
     void build(int hosts, int vmsEach) throws IOException {
+        build(hosts, vmsEach, true);
+    }
+
+    /** @param holdsWrites false: the datastores' bound on writes in flight is 0 */
+    void build(int hosts, int vmsEach, boolean holdsWrites) throws IOException {
         // Each agent's key passes through a key store in memory, whose password hash costs a tenth of a second.
         System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
         int count = Math.ceilDiv(hosts, CLUSTER_HOSTS);
@@ -58,6 +63,9 @@ final class PlayedFleet implements AutoCloseable {
                     "/datastores",
                     "{'name': '%1$s', 'cluster': '%1$s', 'sharedPath': {'path': '/srv/%1$s'}}"
                             .formatted("load" + index));
+            if (!holdsWrites) {
+                manager.send("PATCH", "/datastores/load" + index, "{'inFlightMillis': 0}");
+            }
         }
         System.err.println("Adding " + hosts * vmsEach + " VMs");
         manager.kill();
