@@ -9,10 +9,10 @@ import io.holdfast.agent.testing.CpuGroup;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.testing.Welcomes;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CpuAllocation;
-import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
@@ -45,18 +45,7 @@ class CpuSharesTest {
 
     @BeforeEach
     void start() throws Exception {
-        Welcome.Builder welcome = Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(1)
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(400)
-                        .setLossMillis(20_000)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(40_000)
-                        .setClockRateErrorPpm(10_000));
+        Welcome.Builder welcome = Welcomes.ofOnlyHost(1);
         Path store = Files.createDirectories(directory.resolve("store"));
         welcome.addDatastoresBuilder()
                 .setDatastoreId("store")

@@ -7,6 +7,7 @@ import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.testing.Welcomes;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CopyVolume;
@@ -16,7 +17,6 @@ import io.holdfast.protocol.agent.DiskFormat;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.LeaseGeneration;
-import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.MirrorDisk;
 import io.holdfast.protocol.agent.MirrorDisk.Step;
@@ -78,18 +78,7 @@ class DiskMirrorTest {
 
     @BeforeAll
     void start() throws Exception {
-        Welcome.Builder welcome = Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(SLOT)
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(400)
-                        .setLossMillis(20_000)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(40_000)
-                        .setClockRateErrorPpm(10_000));
+        Welcome.Builder welcome = Welcomes.ofOnlyHost(SLOT);
         for (String store : STORES) {
             String path = Files.createDirectories(directory.resolve(store)).toString();
             welcome.addDatastoresBuilder()

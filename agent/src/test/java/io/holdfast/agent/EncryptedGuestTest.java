@@ -13,6 +13,7 @@ import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
 import io.holdfast.agent.testing.TestNetwork;
+import io.holdfast.agent.testing.Welcomes;
 import io.holdfast.agent.vm.FirmwareVolume;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
@@ -27,7 +28,6 @@ import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.LeaseGeneration;
-import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.MigrateVm;
 import io.holdfast.protocol.agent.MirrorDisk;
@@ -35,7 +35,6 @@ import io.holdfast.protocol.agent.MirrorDisk.Step;
 import io.holdfast.protocol.agent.MirrorStatus;
 import io.holdfast.protocol.agent.MirrorStatus.Found;
 import io.holdfast.protocol.agent.Outcome;
-import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.PlugDevice;
 import io.holdfast.protocol.agent.PrepareIncoming;
 import io.holdfast.protocol.agent.ProbeDatastore;
@@ -425,21 +424,7 @@ class EncryptedGuestTest {
     }
 
     private MigrationSide side(int number, TestAuthority authority, TestNetwork network) throws Exception {
-        Welcome welcome = Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(number)
-                .addPeers(Peer.newBuilder().setHostId("host-" + (3 - number)).setLeaseSlot(3 - number))
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(500)
-                        .setLossMillis(40_000)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(60_000)
-                        .setClockRateErrorPpm(10_000))
-                .addDatastores(store)
-                .build();
+        Welcome welcome = Welcomes.ofOneOfTwo(number).addDatastores(store).build();
         FakeManager manager = open(new FakeManager(authority, "127.0.0.1", welcome));
         TestHost host = open(new TestHost(directory.resolve("h" + number), manager.port(), network, number));
         AgentProcess agent = new AgentProcess(

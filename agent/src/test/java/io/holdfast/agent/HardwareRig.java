@@ -7,14 +7,13 @@ import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
 import io.holdfast.agent.testing.TestNetwork;
+import io.holdfast.agent.testing.Welcomes;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.LeaseGeneration;
-import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Outcome;
-import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.SharedPath;
@@ -79,19 +78,7 @@ abstract class HardwareRig {
                 .setSharedPath(
                         SharedPath.newBuilder().setPath(directory.resolve("net").toString()))
                 .build();
-        Welcome welcome = Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(number)
-                .addPeers(Peer.newBuilder().setHostId("host-" + (3 - number)).setLeaseSlot(3 - number))
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(500)
-                        .setLossMillis(40_000)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(60_000)
-                        .setClockRateErrorPpm(10_000))
+        Welcome welcome = Welcomes.ofOneOfTwo(number)
                 .addDatastores(store)
                 .addNetworks(Network.newBuilder().setName("net").setBridge("vmbr0"))
                 .build();

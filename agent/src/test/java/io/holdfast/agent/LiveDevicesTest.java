@@ -7,6 +7,7 @@ import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.testing.Welcomes;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
@@ -15,7 +16,6 @@ import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuardRun;
 import io.holdfast.protocol.agent.LeaseGeneration;
-import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.Outcome;
@@ -83,18 +83,7 @@ class LiveDevicesTest {
 
     @BeforeAll
     void start() throws Exception {
-        welcome = Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(SLOT)
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(400)
-                        .setLossMillis(20_000)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(40_000)
-                        .setClockRateErrorPpm(10_000));
+        welcome = Welcomes.ofOnlyHost(SLOT);
         for (String bridge : List.of("vmbr0", "jumbo", "missing", "hfp-office")) {
             welcome.addNetworksBuilder().setName(bridge).setBridge(bridge).setAntiSpoofing(bridge.equals("vmbr0"));
         }

@@ -11,6 +11,7 @@ import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
 import io.holdfast.agent.testing.TestNetwork;
+import io.holdfast.agent.testing.Welcomes;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.CopyVolume;
@@ -23,12 +24,10 @@ import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.LeaseGeneration;
-import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.Machine;
 import io.holdfast.protocol.agent.Network;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.Outcome;
-import io.holdfast.protocol.agent.Peer;
 import io.holdfast.protocol.agent.ProbeDatastore;
 import io.holdfast.protocol.agent.Report;
 import io.holdfast.protocol.agent.RescueGuest;
@@ -522,19 +521,7 @@ class MemoryTest {
     }
 
     private Side side(int number, TestAuthority authority, TestNetwork network) throws Exception {
-        Welcome welcome = Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(number)
-                .addPeers(Peer.newBuilder().setHostId("host-" + (3 - number)).setLeaseSlot(3 - number))
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(500)
-                        .setLossMillis(40_000)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(60_000)
-                        .setClockRateErrorPpm(10_000))
+        Welcome welcome = Welcomes.ofOneOfTwo(number)
                 .addDatastores(store())
                 .addNetworks(Network.newBuilder().setName("net").setBridge("vmbr0"))
                 .build();

@@ -7,6 +7,7 @@ import io.holdfast.agent.testing.AgentProcess;
 import io.holdfast.agent.testing.FakeManager;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestHost;
+import io.holdfast.agent.testing.Welcomes;
 import io.holdfast.protocol.agent.AcknowledgeEnded;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
@@ -18,7 +19,6 @@ import io.holdfast.protocol.agent.EndCause;
 import io.holdfast.protocol.agent.ExamineDisk;
 import io.holdfast.protocol.agent.GrowDisk;
 import io.holdfast.protocol.agent.LeaseGeneration;
-import io.holdfast.protocol.agent.LeaseProfile;
 import io.holdfast.protocol.agent.MarkReplaced;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.agent.ProbeDatastore;
@@ -126,20 +126,7 @@ class SnapshotTest {
     }
 
     private Welcome welcome() {
-        return Welcome.newBuilder()
-                .setClusterId("cluster-1")
-                .setLeaseSlot(3)
-                .setReportIntervalMillis(200)
-                .setLease(LeaseProfile.newBuilder()
-                        .setRenewMillis(400)
-                        .setLossMillis(20_000)
-                        .setKillMillis(500)
-                        .setWatchdogMillis(3000)
-                        .setInFlightMillis(1000)
-                        .setExpiryMillis(40_000)
-                        .setClockRateErrorPpm(10_000))
-                .addDatastores(datastore())
-                .build();
+        return Welcomes.ofOnlyHost(3).addDatastores(datastore()).build();
     }
 
     private StartVm.Builder nextRun() {
