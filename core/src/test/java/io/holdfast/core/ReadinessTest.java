@@ -7,11 +7,13 @@ import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.ReserveProof;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.HostNetwork;
 import io.holdfast.core.inventory.RestartPriority;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.readiness.Check;
 import io.holdfast.core.readiness.DiskSpace;
 import io.holdfast.core.readiness.Finding;
@@ -214,6 +216,17 @@ class ReadinessTest {
         is(host, Topic.BMC, Mark.OK, Finding.BMC_ANSWERS);
         is(host, Topic.WATCHDOG, Mark.PROBLEM, Finding.WATCHDOG_MISSING);
         assertThat(protection(1).finding()).isEqualTo(Finding.VM_ONLY_BMC);
+    }
+
+    @Test
+    void vmWithoutADiskHearsThatItNeedsOneAndNoWatchdog() {
+        Vm diskless = World.machine(9).withDisks(List.of()).withBoot(new Boot("/kernel", "", ""));
+        assertThat(world.request(new Request.AddVm(diskless))).isNull();
+        world.until(
+                10_000,
+                () -> world.runningOn(diskless.id()) != null
+                        && world.state.recoveries().isEmpty());
+        assertThat(protection(9).finding()).isEqualTo(Finding.VM_NO_LEASE);
     }
 
     @Test

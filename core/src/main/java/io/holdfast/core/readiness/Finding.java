@@ -173,6 +173,7 @@ public enum Finding implements Bundled {
     VM_ON_ONLY_NODE,
     VM_NO_PROOF,
     VM_ONLY_BMC,
+    VM_NO_LEASE,
     VM_READS_BACKUP,
     VM_KEY_LOCKED,
     VM_NOT_AT_HOME,

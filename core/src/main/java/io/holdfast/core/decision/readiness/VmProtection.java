@@ -80,6 +80,9 @@ final class VmProtection {
         if (failure.takesTheManager()) {
             return Protection.missing(Finding.VM_ON_ONLY_NODE, host.name());
         }
+        if (vm.writableDatastores().isEmpty()) {
+            return Protection.missing(Finding.VM_NO_LEASE, host.name());
+        }
         if (!failure.provable(vm)) {
             return Protection.missing(Finding.VM_NO_PROOF, host.name());
         }
