@@ -27,14 +27,15 @@ export function ApplianceForm({ source, isBusy, onImport }: Props) {
     (disk, index) => `${index + 1}. ${disk.file || words.t("imports.emptyDisk")}, ${formats.bytes(disk.sizeBytes)}`,
   );
   const notes = new Set(source.notes.map((note) => formats.text(note.text)));
-  const { machine, diskBus, nicModel, tpm } = source.hardware;
-  const devices = [machine, diskBus, nicModel, tpm && "TPM"].filter(Boolean).join(", ");
+  const { machine, diskBus, diskBuses = {}, nicModel, tpm } = source.hardware;
+  const others = Object.entries(diskBuses).map(([disk, bus]) => `${disk}: ${bus}`);
+  const devices = [machine, diskBus, ...others, nicModel, tpm && "TPM"].filter(Boolean).join(", ");
   if (source.refusal) return <Alert type="error" showIcon message={formats.text(source.refusal.text)} />;
   return (
     <TargetForm<Machine>
       source={{ name: source.name, networks: source.cards.map((card) => card.network) }}
       takesAnyName
-      offersDrivers={source.disks.every((disk) => disk.file)}
+      offersDrivers={!source.firmware && source.disks.every((disk) => disk.file)}
       isBusy={isBusy}
       onImport={({ memoryGib, network, ...target }) =>
         onImport({ ...target, memoryBytes: bytesOf(memoryGib), ...(network ? { networks: [network] } : {}) })
@@ -77,7 +78,12 @@ export function ApplianceForm({ source, isBusy, onImport }: Props) {
           <InputNumber />
         </Form.Item>
       </div>
-      <Form.Item name="firmware" label={words.t("newVm.firmware")} initialValue={source.hardware.firmware}>
+      <Form.Item
+        name="firmware"
+        label={words.t("newVm.firmware")}
+        initialValue={source.hardware.firmware}
+        extra={source.firmware ? words.t("imports.firmwareHint") : null}
+      >
         <Select options={source.hardware.machine === "virt" ? armFirmwares : firmwares} />
       </Form.Item>
       <Form.Item name="windows" valuePropName="checked" initialValue={source.hardware.windows}>

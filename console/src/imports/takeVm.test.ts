@@ -86,3 +86,21 @@ it("a file that gets drivers is sent after a host has said yes, and the manager 
     ["/imports/uploaded", { body: { virtioWin: "iso" } }],
   ]);
 });
+
+it("a read-only disk stays so, and the firmware's state comes only with the same firmware", async () => {
+  const disk = source.disks[1] as ApplianceVm["disks"][number];
+  const own = { ...source, disks: [{ ...disk, readOnly: true }], firmware: { ...disk } };
+  const takeOwn = (firmware: Wanted["firmware"]) =>
+    takeVm(
+      [new File(["abc"], "db.vmdk")],
+      own,
+      { ...wanted, firmware },
+      { onProgress() {}, signal: new AbortController().signal },
+    );
+  const post = manager();
+  await takeOwn("uefi");
+  const body = { disks: [{ readOnly: true }], firmwareVolume: "v1", takeFirmwareVolume: true };
+  expect(post.mock.lastCall).toMatchObject(["/vms", { body }]);
+  await takeOwn("secure-boot");
+  expect(JSON.stringify(post.mock.lastCall)).not.toMatch(/firmwareVolume/);
+});

@@ -18,7 +18,7 @@ export interface Wanted extends Target {
 function newVm(source: ApplianceVm, wanted: Wanted) {
   const { cluster, datastore, cpuCores, memoryBytes, firmware } = wanted;
   const name = wanted.name.trim();
-  const { tpm, timeZone, ...hardware } = source.hardware;
+  const { tpm, timeZone, secureBoot2023, ...hardware } = source.hardware;
   const { name: ownName, cluster: clusterOfFolder, folder, slots, ...settings } = source.settings ?? {};
   const needsQ35 = hardware.machine === "pc" && firmware === "secure-boot";
   const keepsName = ownName && ownName !== name && name === source.name;
@@ -42,6 +42,7 @@ function newVm(source: ApplianceVm, wanted: Wanted) {
       ...(wanted.windows === undefined ? {} : { windows: wanted.windows }),
       ...(timeZone && wanted.windows !== false ? { timeZone } : {}),
       ...(needsQ35 ? { machine: "q35" as const } : {}),
+      ...(secureBoot2023 && firmware === "secure-boot" ? { secureBoot2023 } : {}),
       ...(tpm && firmware !== "bios" ? { tpm } : {}),
     },
   };
@@ -61,25 +62,29 @@ export async function takeVm(
   if (wanted.encrypted && packed) throw new Error(i18next.t("imports.plainOnly", { file: packed.file }));
   if (installDrivers)
     unwrap("drivers", await client.POST("/imports/drivers/preview", { body: { cluster, datastore, virtioWin } }));
-  const { name, volumes } = unwrap("vm", await client.POST("/vms/preview", { body: vm }));
+  const { name, volumes, firmwareVolume } = unwrap("vm", await client.POST("/vms/preview", { body: vm }));
 
-  const total = source.disks.flatMap((disk) => disk.pieces).reduce((sum, piece) => sum + piece.length, 0);
+  // The variables decide whether Secure Boot is on.
+  const firmware = wanted.firmware === source.hardware.firmware ? source.firmware : undefined;
+  const contents = firmware ? [...source.disks, firmware] : source.disks;
+  const total = contents.flatMap((disk) => disk.pieces).reduce((sum, piece) => sum + piece.length, 0);
   const disks = [...vm.disks];
   const made: string[] = [];
   let sent = 0;
   try {
-    for (const [index, disk] of source.disks.entries()) {
+    for (const [index, disk] of contents.entries()) {
       if (!disk.file) continue;
       const content = contentOf(files, disk);
-      const volume = { cluster, datastore, name: volumes[index], sizeBytes: content.size, upload: true };
+      const called = volumes[index] ?? firmwareVolume;
+      const volume = { cluster, datastore, name: called, sizeBytes: content.size, upload: true };
       const { id } = unwrap("volume", await client.POST("/volumes", { body: { ...volume, encrypted: vm.encrypted } }));
       made.push(id);
       const tell = (share: number) => onProgress((sent + share * content.size) / total);
       await send(id, disk.query, content, { onProgress: tell, signal });
       sent += content.size;
-      disks[index] = { datastore, volume: id };
+      if (disk !== firmware) disks[index] = { datastore, volume: id, ...(disk.readOnly ? { readOnly: true } : {}) };
     }
-    const body = { ...vm, name, disks };
+    const body = { ...vm, name, disks, ...(firmware ? { firmwareVolume: made.at(-1), takeFirmwareVolume: true } : {}) };
     if (installDrivers) unwrap("import", await client.POST("/imports/uploaded", { body: { ...body, virtioWin } }));
     else unwrap("vm", await client.POST("/vms", { body }));
   } catch (problem) {

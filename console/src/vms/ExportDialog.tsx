@@ -9,6 +9,8 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
   const { t } = useWords();
   const vm = things[0] as Vm;
   const [decrypts, setDecrypts] = useState(false);
+  const [withTpm, setWithTpm] = useState(true);
+  const query = [...(decrypts ? ["decrypt=true"] : []), ...(withTpm ? [] : ["withoutTpm=true"])].join("&");
   return (
     <Modal
       open
@@ -16,7 +18,7 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
       title={t("vmAction.exportAsk", { name: vm.displayName })}
       okText={t("volumeAction.download")}
       okButtonProps={{
-        href: `${apiBase}/vms/${vm.id}/ova/content${decrypts ? "?decrypt=true" : ""}`,
+        href: `${apiBase}/vms/${vm.id}/ova/content${query && `?${query}`}`,
         download: true,
         disabled: !!vm.encryption && !decrypts,
       }}
@@ -25,6 +27,9 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
     >
       <p>{t("vmAction.exportMeans")}</p>
       <p style={{ marginTop: 12 }}>{t("vmAction.exportLacks")}</p>
+      <Checkbox style={{ marginTop: 12 }} checked={withTpm} onChange={({ target }) => setWithTpm(target.checked)}>
+        {t("vmAction.exportTpm")}
+      </Checkbox>
       {vm.encryption ? (
         <Checkbox style={{ marginTop: 12 }} checked={decrypts} onChange={({ target }) => setDecrypts(target.checked)}>
           {t("encryption.decrypt")}

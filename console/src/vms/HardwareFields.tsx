@@ -11,10 +11,10 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
   const buses = [
     "virtio-scsi",
     "virtio-blk",
-    ...(isArm ? [] : ["sata"]),
+    ...(isArm ? [] : ["sata", "lsi", "megasas", "pvscsi"]),
     ...(hardware.machine === "pc" ? ["ide"] : []),
   ];
-  const models = ["virtio", "e1000e", "e1000", "rtl8139"];
+  const models = ["virtio", "e1000e", "e1000", "rtl8139", "vmxnet3"];
   return (
     <>
       <Space align="start" wrap>
@@ -57,6 +57,11 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
         <Form.Item name={["hardware", "diskBus"]} label={words.t("hardware.diskBus")}>
           <Select style={{ width: 146 }} options={buses.map((value) => ({ value }))} />
         </Form.Item>
+        {Object.keys(hardware.diskBuses ?? {}).map((disk) => (
+          <Form.Item key={disk} name={["hardware", "diskBuses", disk]} label={words.t("hardware.busOf", { disk })}>
+            <Select style={{ width: 146 }} options={buses.map((value) => ({ value }))} />
+          </Form.Item>
+        ))}
         <Form.Item name={["hardware", "nicModel"]} hidden={isArm} label={words.t("hardware.nicModel")}>
           <Select style={{ width: 146 }} options={models.map((value) => ({ value }))} />
         </Form.Item>

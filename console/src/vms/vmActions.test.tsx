@@ -131,8 +131,11 @@ it("an encrypted VM is exported only after a tick, which asks for its decryption
   await show(<ExportDialog things={[{ ...web1, encryption: "full" }]} onClose={() => {}} />);
   const address = async () => (await screen.findByText("Download")).closest("a")?.getAttribute("href");
   expect(await address()).toBeNull();
-  fireEvent.click(screen.getByRole("checkbox"));
+  const [tpm, decrypt] = screen.getAllByRole("checkbox");
+  fireEvent.click(decrypt as HTMLElement);
   expect(await address()).toMatch(/\?decrypt=true$/);
+  fireEvent.click(tpm as HTMLElement);
+  expect(await address()).toMatch(/\?decrypt=true&withoutTpm=true$/);
 });
 
 it.each([

@@ -1658,6 +1658,7 @@ paths:
         If the VM starts meanwhile, the connection is cut. The audit records each export.
       parameters:
         - {name: decrypt, in: query, schema: {type: boolean}, description: 'Needed for an encrypted VM, because the OVA is not encrypted'}
+        - {name: withoutTpm, in: query, schema: {type: boolean}, description: 'The keys in the TPM stay out of the OVA. Else whoever has the file can read them'}
       responses:
         '200': {description: The OVA, content: {application/x-tar: {schema: {type: string, format: binary}}}}
         default: {$ref: '#/components/responses/Problem'}
@@ -2136,6 +2137,7 @@ paths:
                 properties:
                   name: {type: string, description: 'As given, or derived from the display name'}
                   volumes: {type: array, items: {type: string}, description: 'For each disk, the name that its volume would get'}
+                  firmwareVolume: {type: string, description: The same for its firmware volume. Absent with a BIOS}
         default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}:
     parameters: [{$ref: '#/components/parameters/Vm'}]
@@ -5216,6 +5218,7 @@ components:
         machineVersion: {$ref: '#/components/schemas/MachineVersion'}
         cpuModel: {$ref: '#/components/schemas/CpuModel'}
         diskBus: {$ref: '#/components/schemas/DiskBus'}
+        diskBuses: {$ref: '#/components/schemas/DiskBuses'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
         timeZone: {$ref: '#/components/schemas/ClockTimeZone'}
@@ -5314,8 +5317,9 @@ components:
         diskBytesPerSecond: {type: integer, minimum: 0, maximum: 1099511627776, description: At least 100 KiB}
         networkBytesPerSecond: {type: integer, minimum: 0, maximum: 4000000000, description: At least 10 KiB}
     Sharing: {type: string, enum: [none, multi-writer, scsi-reservations], description: 'Whether several VMs may write to it. Each of them must say the same. `multi-writer`: a LUN, a raw file, or a volume that was made so. `scsi-reservations`: a whole iSCSI LUN. Default: `none`'}
-    DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata, ide], description: '`ide` needs the machine `pc`. Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
-    NicModel: {type: string, enum: [virtio, e1000e, e1000, rtl8139], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
+    DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata, ide, lsi, megasas, pvscsi], description: '`ide` needs the machine `pc`. UEFI boots from none of the last three. Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
+    DiskBuses: {type: object, additionalProperties: {$ref: '#/components/schemas/DiskBus'}, description: 'By their ids, all disks that have another bus than `diskBus`. A change of `diskBus` alone empties it'}
+    NicModel: {type: string, enum: [virtio, e1000e, e1000, rtl8139, vmxnet3], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
     Windows: {type: boolean, description: 'The VM has a clock in local time, a generation id, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
     ClockTimeZone: {type: string, description: "Of a Windows guest's clock, such as `Asia/Shanghai`; a name of Windows is taken too. Without one, the VM keeps the zone of the next host that runs it. An answer has the field only when it is set"}
     SecureBoot2023: {type: boolean, description: "From the next start on, Microsoft's certificates of 2023 are added to Secure Boot keys that lack them. BitLocker then asks for its recovery key, unless it was suspended. A new VM has them anyway. An answer has the field only when it is true"}
@@ -5367,7 +5371,8 @@ components:
         hardware: {$ref: '#/components/schemas/NewHardware'}
         cards: {type: array, items: {$ref: '#/components/schemas/Nic'}, description: With the names that the networks had there}
         disconnectedCards: {type: array, items: {type: integer}, description: 'Positions, from 0, of further cards of the file. They were disconnected, and stay behind'}
-        disks: {type: array, items: {$ref: '#/components/schemas/ApplianceDisk'}, description: 'They become `disk0`, `disk1` and so on. The first one boots, unless `hardware` names boot disks'}
+        disks: {type: array, items: {$ref: '#/components/schemas/ApplianceDisk'}, description: 'They become `disk0`, `disk1` and so on, unless `settings` has `diskIds`. The first one boots, unless `hardware` names boot disks'}
+        firmware: {$ref: '#/components/schemas/ApplianceDisk', description: 'Its UEFI variables and TPM state. Upload it like a disk, and name it with `firmwareVolume` and `takeFirmwareVolume`, unless the VM gets another kind of firmware'}
         notes: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'What stays behind, or changes'}
         settings: {$ref: '#/components/schemas/NewVm', description: 'Further fields for the new VM, such as its tags'}
         refusal: {$ref: '#/components/schemas/Text', description: 'Why it can''t run here. Send none of its disks then'}
@@ -5380,6 +5385,7 @@ components:
         sizeBytes: {type: integer, description: 'What the guest sees, where the files tell; else their length. In whole MiB'}
         pieces: {type: array, items: {$ref: '#/components/schemas/FileStretch'}, description: 'The body of its upload, one after the other'}
         query: {type: string, description: For the address of its upload}
+        readOnly: {type: boolean, description: 'Its guest could only read it. Say so when you name its volume'}
         plainOnly: {type: boolean, description: 'A host must store and unpack it first, so it can''t go into an encrypted volume'}
     VsphereVm:
       type: object
@@ -5557,6 +5563,7 @@ components:
         machineVersion: {$ref: '#/components/schemas/MachineVersion'}
         cpuModel: {$ref: '#/components/schemas/CpuModel'}
         diskBus: {$ref: '#/components/schemas/DiskBus'}
+        diskBuses: {$ref: '#/components/schemas/DiskBuses'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
         timeZone: {$ref: '#/components/schemas/ClockTimeZone'}
@@ -5575,6 +5582,7 @@ components:
         machineVersion: {$ref: '#/components/schemas/MachineVersion'}
         cpuModel: {$ref: '#/components/schemas/CpuModel'}
         diskBus: {$ref: '#/components/schemas/DiskBus'}
+        diskBuses: {$ref: '#/components/schemas/DiskBuses'}
         nicModel: {$ref: '#/components/schemas/NicModel'}
         windows: {$ref: '#/components/schemas/Windows'}
         timeZone: {$ref: '#/components/schemas/ClockTimeZone'}
@@ -7056,7 +7064,7 @@ components:
         format: {type: string, enum: [raw, qcow2], description: Found out when the VM was created}
         sharing: {$ref: '#/components/schemas/Sharing'}
         sharedWith: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'Of a shared disk: the other VMs that have it, as far as the caller sees them'}
-        address: {type: string, description: 'Where the guest finds it; it stays. `pci-0000:04:00.0` on virtio-blk, else `scsi-0:0:0:UNIT`, `sata-CONTROLLER:PORT` or `ide-1:UNIT`'}
+        address: {type: string, description: 'Where the guest finds it; it stays. `pci-0000:04:00.0` on virtio-blk, else `scsi-0:0:0:UNIT`, `sata-CONTROLLER:PORT`, `ide-1:UNIT`, or such as `lsi-0:0:UNIT:0`'}
     Nic:
       type: object
       required: [network]
@@ -7796,10 +7804,12 @@ components:
             type: object
             required: [device]
             properties:
-              device: {type: string, description: '`nic0`, `disk0` and so on by their positions, or a controller such as `scsi`'}
+              device: {type: string, description: '`nic0` and so on by their positions, the id of a disk, or a controller such as `scsi`'}
               pci: {type: integer, minimum: 0, maximum: 255, description: 'On q35 the number of its root port, on pc its slot'}
+              bridged: {type: boolean, description: 'On q35 the adapter sits behind the bridge `dmi` or `bridge1`, and `pci` is its slot there'}
               unit: {type: integer, minimum: 0, maximum: 255, description: The number of a disk on its controller}
-              scsi: {type: boolean, description: 'The disk is on the SCSI controller of a VM with SATA or IDE'}
+              scsi: {type: boolean, description: 'The disk is on virtio-scsi, although its bus is an emulated one'}
+        diskIds: {type: array, items: {type: string}, description: 'For `disks`, in their order. Guests see them as serial numbers. Default: `disk0`, `disk1` and so on'}
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}
         copyWhileRunning: {type: boolean, description: 'It can start at once, and its host copies the template or image while it runs. The copy rests while it is off. Until the copy is over, it can''t migrate live, take snapshots or be backed up'}
@@ -7812,6 +7822,7 @@ components:
         customization: {$ref: '#/components/schemas/Customization'}
         firmwareDatastore: {type: string, description: 'For the volume with the UEFI variables and the TPM state. Default: that of the first writable disk that is no single iSCSI LUN'}
         firmwareVolume: {type: string, description: 'Name or id of a volume that was kept with `keepFirmware`. The VM begins with a copy of its UEFI variables and its TPM.'}
+        takeFirmwareVolume: {type: boolean, description: 'The VM gets `firmwareVolume` itself, and no copy: for the uploaded `firmware` of an OVA'}
         tpmState: {type: string, enum: [copy, new], description: 'Whether it gets the keys in the TPM of its original. Default: `copy` for a clone, `new` with a template'}
         datastore: {type: string, description: 'Of the copied disks; default: where those of the other VM are'}
         cpuCores: {type: integer, minimum: 1, description: At most 255}

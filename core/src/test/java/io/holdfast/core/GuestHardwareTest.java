@@ -53,6 +53,16 @@ class GuestHardwareTest {
         assertThat(world.request(request)).isNull();
     }
 
+    @Test
+    void guestOnLsiMigratesOnlyCold() {
+        GuestDevices lsi = new GuestDevices(GuestDevices.DiskBus.LSI, GuestDevices.NicModel.VIRTIO, false, null);
+        FakeHost first = start(World.machine(1).withHardware(Hardware.CLASSIC.withDevices(lsi)));
+        var other = World.host(first == world.at(1) ? 2 : 1);
+        assertThat(String.valueOf(world.request(new Request.MoveVm(VM, other, true))))
+                .contains("WAIT_LSI");
+        done(new Request.MoveVm(VM, other, false));
+    }
+
     private FakeHost start(Vm vm) {
         done(new Request.AddVm(vm));
         world.until(

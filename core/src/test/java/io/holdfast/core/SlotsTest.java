@@ -60,6 +60,31 @@ class SlotsTest {
     }
 
     @Test
+    void eachDiskSitsOnItsOwnBus() {
+        Vm vm = vm(Machine.Q35, DiskBus.LSI, 8, 0);
+        Map<String, DiskBus> others = Map.of("disk1", DiskBus.VIRTIO_BLK, "disk2", DiskBus.VIRTIO_SCSI);
+        GuestDevices mixed =
+                new GuestDevices(DiskBus.LSI, GuestDevices.NicModel.VIRTIO, false, null, false, List.of(), "", others);
+        assertThat(addresses(vm.withHardware(vm.hardware().withDevices(mixed))))
+                .containsEntry("disk0", "lsi-0:0:0:0")
+                .containsEntry("disk1", "pci-0000:07:00.0")
+                .containsEntry("disk2", "scsi-0:0:0:2")
+                .containsEntry("disk7", "sata-1:3");
+    }
+
+    @Test
+    void aCardStaysBehindItsBridgeAndLaterPortsCountThatBus() {
+        Vm vm = vm(Machine.Q35, DiskBus.SATA, 6, 6)
+                .withSlots(List.of(
+                        Slot.open(Slot.DMI_BRIDGE).withPci(5),
+                        Slot.open("card0").withPci(Slot.BRIDGED + 18)));
+        assertThat(addresses(Slots.fixed(vm)))
+                .containsEntry("card0", "pci-0000:06:12.0")
+                .containsEntry("card4", "pci-0000:04:00.0")
+                .containsEntry("card5", "pci-0000:07:00.0");
+    }
+
+    @Test
     void aVmWithoutStoredSlotsHasThoseThatLibvirtGaveIt() throws IOException {
         List<String> lines = Files.readAllLines(Path.of("../compatibility/libvirt-slots.txt")).stream()
                 .filter(line -> !line.startsWith("#"))

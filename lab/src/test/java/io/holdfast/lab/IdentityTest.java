@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.everyday.BootDisk;
 import io.holdfast.lab.machines.BmcSimulator;
 import io.holdfast.lab.machines.LabHost;
 import io.holdfast.lab.machines.Network;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.api.Api;
 import io.holdfast.lab.daily.BootDisc;
+import io.holdfast.lab.everyday.BootDisk;
 import io.holdfast.lab.machines.LabHost;
 import io.holdfast.lab.managers.ManagerNode;
 import io.holdfast.lab.system.LabPaths;

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.protocol.agent.TakeBackup;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
@@ -97,5 +99,17 @@ abstract class BackupRoutesRig {
 
     static void until(Callable<Boolean> holds) {
         await().atMost(Duration.ofSeconds(90)).until(holds);
+    }
+
+    /** What the preview of an import makes of this VM's OVA. */
+    JsonNode exportedAndRead(String vm, String query) {
+        byte[] ova = send(200, "GET", "/vms/" + vm + "/ova/content" + query, "")
+                .path("text")
+                .asText()
+                .getBytes(StandardCharsets.UTF_8);
+        String parts = "[{'file': 'a.ova', 'sizeBytes': " + ova.length + ", 'offset': 0, 'data': '"
+                + Base64.getEncoder().encodeToString(ova) + "'}]";
+        return send(200, "POST", "/imports/files/preview", "{'files': ['a.ova'], 'parts': " + parts + "}")
+                .at("/vms/0");
     }
 }

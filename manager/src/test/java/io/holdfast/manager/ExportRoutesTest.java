@@ -42,7 +42,7 @@ class ExportRoutesTest extends BackupRoutesRig {
                 members.put(member.getName(), tar.getInputStream(member).readAllBytes());
             }
         }
-        assertThat(members.keySet()).containsExactly("web.ovf", "web-disk0.vmdk", "web.mf");
+        assertThat(members.keySet()).containsExactly("web.ovf", "web-disk0.vmdk", "web.firmware", "web.mf");
         assertThat(new String(members.get("web.mf"), StandardCharsets.UTF_8))
                 .contains("SHA256(web-disk0.vmdk)= "
                         + Checksum.of(("disk" + "\0".repeat(508)).getBytes(StandardCharsets.UTF_8), 64));
@@ -120,18 +120,34 @@ class ExportRoutesTest extends BackupRoutesRig {
     void anOvaKeepsItsBootDiskAndNoNameSpoilsIt() throws Exception {
         manager.post("/vms/web/disks", "{\"datastore\": \"shared\", \"sizeBytes\": 1048576}");
         send(200, "PATCH", "/vms/web", "{'displayName': 'we\\uffffb\\ufffe 😀', 'hardware': {'bootDisks': ['disk1']}}");
-        byte[] ova = send(200, "GET", "/vms/web/ova/content", "")
-                .path("text")
-                .asText()
-                .getBytes(StandardCharsets.UTF_8);
-        String parts = "[{'file': 'web.ova', 'sizeBytes': " + ova.length + ", 'offset': 0, 'data': '"
-                + Base64.getEncoder().encodeToString(ova) + "'}]";
 
-        JsonNode read = send(200, "POST", "/imports/files/preview", "{'files': ['web.ova'], 'parts': " + parts + "}")
-                .at("/vms/0");
+        JsonNode read = exportedAndRead("web", "");
 
         assertThat(read.path("name").asText()).isEqualTo("web 😀");
         assertThat(read.at("/hardware/bootDisks/0").asText()).isEqualTo("disk1");
+    }
+
+    @Test
+    void anOvaKeepsItsFirmwareAndEachDiskAsItsGuestSawIt() {
+        send(201, "POST", "/vms", """
+                {'name': 'desk', 'cpuCores': 1, 'memoryBytes': 67108864, 'diskIds': ['disk0', 'disk5'],
+                 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576},
+                           {'datastore': 'shared', 'volume': 'tools.img', 'readOnly': true}],
+                 'nics': [{'network': 'business'}],
+                 'slots': [{'device': 'dmi', 'pci': 5}, {'device': 'nic0', 'pci': 18, 'bridged': true}],
+                 'hardware': {'firmware': 'secure-boot', 'tpm': true, 'secureBoot2023': true,
+                              'diskBuses': {'disk5': 'virtio-blk'}}}""");
+
+        JsonNode read = exportedAndRead("desk", "");
+
+        assertThat(read.at("/firmware/file").asText()).isEqualTo("desk.firmware");
+        assertThat(read.at("/disks/1/readOnly").asBoolean()).isTrue();
+        assertThat(read.path("hardware").toString()).contains("\"secureBoot2023\":true", "{\"disk5\":\"virtio-blk\"}");
+        assertThat(read.path("settings").toString())
+                .contains("[\"disk0\",\"disk5\"]", "\"dmi\"", "\"pci\":18,\"bridged\":true");
+        assertThat(read.path("notes").toString()).contains("same-tpm").doesNotContain("new-tpm", "uefi-entries");
+        assertThat(exportedAndRead("desk", "?withoutTpm=true").path("notes").toString())
+                .contains("new-tpm");
     }
 
     @Test

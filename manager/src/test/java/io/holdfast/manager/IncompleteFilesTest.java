@@ -171,6 +171,25 @@ class IncompleteFilesTest {
     }
 
     @Test
+    void optionsChangeThePreviewAndAReadOnlyDiskStaysSo() throws Exception {
+        Path export = Files.createDirectory(folder.resolve("kvm"));
+        Files.copy(folder.resolve("a.vmdk"), export.resolve("a.vmdk"));
+        Files.copy(folder.resolve("a.vmdk"), export.resolve("b.vmdk"));
+        Files.writeString(
+                export.resolve("7.conf"), "machine: q35\nmemory: 64\nscsi0: s:a.vmdk\nvirtio0: s:b.vmdk,ro=1");
+
+        assertThat(type("import @kvm/7.conf --preview").out())
+                .contains("q35, lsi,disk1=virtio-blk", "LSI", "read-only");
+        Said ide = type("import @kvm/7.conf --preview --disk-bus ide");
+        assertThat(ide.code()).as("%s", ide).isZero();
+        assertThat(ide.out()).contains("pc, ide, ").doesNotContain("LSI");
+
+        taken("import @kvm/7.conf --name kvm");
+        assertThat(manager.get("/vms/kvm").body().at("/disks/1/readOnly").asBoolean())
+                .isTrue();
+    }
+
+    @Test
     void folderWithSeveralVmsIsTakenWhole() throws Exception {
         Path export = Files.createDirectory(folder.resolve("export"));
         Files.copy(folder.resolve("a.vmdk"), export.resolve("a.vmdk"));

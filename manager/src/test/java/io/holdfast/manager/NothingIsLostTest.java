@@ -3,6 +3,7 @@ package io.holdfast.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
 import io.holdfast.core.StoredState;
@@ -230,7 +231,7 @@ class NothingIsLostTest extends BackupRoutesRig {
                  'boot': {'kernel': '/k', 'initrd': '/i', 'commandLine': 'quiet'},
                  'hardware': {'machine': 'q35', 'firmware': 'secure-boot', 'tpm': true, 'secureBoot2023': true,
                    'bootOrder': ['network', 'disk'], 'bootDisks': ['disk0'], 'cpuModel': 'host-model', 'windows': true,
-                   'diskBus': 'sata', 'nicModel': 'e1000e', 'timeZone': 'China Standard Time',
+                   'diskBus': 'sata', 'diskBuses': {'disk0': 'virtio-blk'}, 'nicModel': 'e1000e', 'timeZone': 'China Standard Time',
                    'disc': {'datastore': 'shared', 'volume': 'a.iso'}, 'drivers': {'datastore': 'shared', 'volume': 'b.iso'},
                    'tuning': {'fast': false, 'hugePages': true, 'numaNodes': 2, 'maxCpuCores': 4, 'maxMemoryBytes': 2415919104}}}""");
         send(200, "PATCH", "/vms/full", """
@@ -275,6 +276,24 @@ class NothingIsLostTest extends BackupRoutesRig {
                             .distinct()
                             .toList());
         }
+        anOvaCarriesTheSame(full);
+    }
+
+    private void anOvaCarriesTheSame(Map<String, List<Object>> full) throws ReflectiveOperationException {
+        JsonNode read = exportedAndRead("full", "");
+        ObjectNode body = ((ObjectNode) read.path("settings")).put("name", "imported");
+        body.setAll(read.<ObjectNode>deepCopy().retain("cpuCores", "memoryBytes", "hardware"));
+        body.set("nics", read.path("cards"));
+        body.putArray("disks").addObject().put("datastore", "shared").put("sizeBytes", 2097152);
+        send(201, "POST", "/vms", body.toString());
+
+        Map<String, List<Object>> made = fields(vm("imported"));
+        Map<String, String> noteOf = new TreeMap<>(Map.of("hardware.machineVersion", "machineVersion 7.2"));
+        NAMED_BY.forEach((path, kind) -> noteOf.put(path, "behind-" + kind));
+        List.of("kernel", "initrd", "commandLine").forEach(part -> noteOf.put("boot." + part, "own-kernel"));
+        assertThat(full.keySet().stream().filter(path -> !Objects.equals(full.get(path), made.get(path))))
+                .allSatisfy(path -> assertThat(read.path("notes").toString())
+                        .contains(noteOf.getOrDefault(path, "a note for " + path)));
     }
 
     /** A new kind of record that names a VM fails here until it has its answer. */

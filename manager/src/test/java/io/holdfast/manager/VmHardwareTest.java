@@ -56,6 +56,27 @@ class VmHardwareTest {
     }
 
     @Test
+    void diskKeepsABusOfItsOwnUntilTheVmGetsAnother() {
+        assertThat(create("{'firmware': 'uefi', 'diskBus': 'lsi'}").path("code").asText())
+                .isEqualTo("reject-uefi-scsi");
+        assertThat(create("{'diskBuses': {'disk7': 'lsi'}}").toString()).contains("hardware.diskBuses", "disk0");
+        assertThat(create("{'diskBuses': {'disk0': 'floppy'}}").toString()).contains("hardware.diskBuses", "pvscsi");
+        assertThat(create("{'diskBuses': {'disk0': 'pvscsi'}}")
+                        .at("/disks/0/address")
+                        .asText())
+                .isEqualTo("pvscsi-0:0:0:0");
+        manager.send("PATCH", "/vms/new", "{\"hardware\": {\"diskBus\": \"virtio-scsi\"}}");
+        assertThat(manager.get("/vms/new")
+                        .body()
+                        .at("/hardware/diskBuses/disk0")
+                        .asText())
+                .isEqualTo("pvscsi");
+        manager.send("PATCH", "/vms/new", "{\"hardware\": {\"diskBus\": \"sata\"}}");
+        assertThat(manager.get("/vms/new").body().at("/disks/0/address").asText())
+                .isEqualTo("sata-0:2");
+    }
+
+    @Test
     void ideNeedsAPcAndOlderCardsAreKept() {
         assertThat(create("{'machine': 'q35', 'diskBus': 'ide'}").path("code").asText())
                 .isEqualTo("reject-ide");

@@ -1,6 +1,5 @@
 package io.holdfast.agent.transfer;
 
-import io.holdfast.agent.backup.OpenImage;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.volume.VolumeFiles;
 import io.holdfast.protocol.agent.Command;
@@ -25,12 +24,8 @@ final class VmdkMeasurement extends FollowedWork {
     @Override
     CommandResult work(String id) throws IOException, InterruptedException {
         checkWanted();
-        try (OpenImage image =
-                new OpenImage(volumes.image(asked.getDatastore(), asked.getDisk()), asked.getDatastore(), false)) {
-            return Results.done(id).toBuilder()
-                    .setVmdkBytes(new VmdkWriter(image).measure(this::progress))
-                    .build();
-        }
+        long length = VmdkSource.read(volumes, asked, writer -> writer.measure(this::progress));
+        return Results.done(id).toBuilder().setVmdkBytes(length).build();
     }
 
     private void progress(int percent) throws IOException {

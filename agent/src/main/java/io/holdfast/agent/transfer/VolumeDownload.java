@@ -2,9 +2,7 @@ package io.holdfast.agent.transfer;
 
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.holdfast.agent.backup.OpenImage;
 import io.holdfast.agent.link.ManagerLink;
-import io.holdfast.agent.qemu.Image;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.volume.VolumeFiles;
@@ -60,14 +58,14 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
     }
 
     private void pourVmdk(VolumeFiles volumes, SendVmdk asked) throws IOException, InterruptedException {
-        Image image = volumes.image(asked.getDatastore(), asked.getDisk());
-        try (OpenImage open = new OpenImage(image, asked.getDatastore(), false)) {
-            greet();
-            announce(asked.getLengthBytes());
-            OutputStream out = new BufferedOutputStream(new Pieces(), VolumeStore.PIECE);
-            new VmdkWriter(open).writeTo(out, asked.getLengthBytes());
-            out.flush();
-        }
+        VmdkSource.read(volumes, asked, writer -> {
+                    greet();
+                    announce(asked.getLengthBytes());
+                    OutputStream out = new BufferedOutputStream(new Pieces(), VolumeStore.PIECE);
+                    writer.writeTo(out, asked.getLengthBytes());
+                    return out;
+                })
+                .flush();
     }
 
     private final class Pieces extends OutputStream {

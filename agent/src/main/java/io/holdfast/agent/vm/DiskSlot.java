@@ -7,6 +7,7 @@ import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -15,12 +16,11 @@ import java.util.UUID;
  * Where a disk is attached in a domain.
  *
  * @param index the number of the disk, from 0
+ * @param controller the index of its SCSI controller; that of virtio has 0
  */
-public record DiskSlot(DiskBus bus, int index) {
+public record DiskSlot(DiskBus bus, int index, int controller) {
     /** The CD-ROM drives are sda and sdb, or hda and hdb. */
     private static final int DRIVES = 2;
-
-    private static final int IDE_DISKS = 2;
 
     private static final int LETTERS = 26;
 
@@ -32,21 +32,25 @@ public record DiskSlot(DiskBus bus, int index) {
 
     private static final int WWN_DIGITS = 15;
 
-    /** SATA and IDE have neither read-only nor shared disks. */
-    static DiskSlot atStart(DiskBus bus, Disk disk, int index) {
+    public DiskSlot(DiskBus bus, int index) {
+        this(bus, index, 0);
+    }
+
+    /** Only virtio takes read-only and shared disks. SATA takes those for which their bus has no room. */
+    static DiskSlot atStart(GuestDevices devices, Disk disk, int index) {
         if (disk.getReadOnly() || Sharing.shared(disk)) {
-            return plugged(bus, index);
+            return plugged(devices, disk, index);
         }
-        return new DiskSlot(bus == DiskBus.IDE && index >= IDE_DISKS ? DiskBus.SATA : bus, index);
+        DiskBus bus = DiskBuses.of(devices, disk);
+        return index < DiskBuses.units(bus)
+                ? new DiskSlot(bus, index, DiskBuses.emulatedScsi(devices).indexOf(bus) + 1)
+                : new DiskSlot(DiskBus.SATA, index);
     }
 
-    /** SATA and IDE have no hot plug. */
-    public static DiskSlot plugged(DiskBus bus, int index) {
-        return new DiskSlot(isAta(bus) ? DiskBus.VIRTIO_SCSI : bus, index);
-    }
-
-    static boolean isAta(DiskBus bus) {
-        return bus == DiskBus.SATA || bus == DiskBus.IDE;
+    /** Only virtio has hot plug. */
+    public static DiskSlot plugged(GuestDevices devices, Disk disk, int index) {
+        DiskBus bus = DiskBuses.of(devices, disk);
+        return new DiskSlot(DiskBuses.isEmulated(bus) ? DiskBus.VIRTIO_SCSI : bus, index);
     }
 
     /** The number of the disk that libvirt calls so. */
@@ -63,7 +67,7 @@ public record DiskSlot(DiskBus bus, int index) {
         return switch (bus) {
             case VIRTIO_BLK -> "vd" + letters(index);
             case IDE -> "hd" + letters(DRIVES + index);
-            case VIRTIO_SCSI, SATA, UNRECOGNIZED -> "sd" + letters(DRIVES + index);
+            case VIRTIO_SCSI, SATA, LSI, MEGASAS, PVSCSI, UNRECOGNIZED -> "sd" + letters(DRIVES + index);
         };
     }
 
@@ -91,17 +95,19 @@ public record DiskSlot(DiskBus bus, int index) {
                 Xml.all(target.with("bus", "virtio"), serial(disk).onlyIf(Sharing.shared(disk)));
             case SATA -> Xml.all(target.with("bus", "sata"), serial(disk));
             case IDE -> Xml.all(target.with("bus", "ide"), serial(disk));
-            case VIRTIO_SCSI ->
-                Xml.all(
-                        target.with("bus", "scsi"),
-                        element("address")
-                                .with("type", "drive")
-                                .with("controller", 0)
-                                .with("unit", index),
-                        serial(disk));
+            // Libvirt passes the unit of lsi on as its target. The other controllers have one disk for each target.
+            case VIRTIO_SCSI, LSI -> Xml.all(target.with("bus", "scsi"), scsiAddress("unit"), serial(disk));
+            case MEGASAS, PVSCSI -> Xml.all(target.with("bus", "scsi"), scsiAddress("target"), serial(disk));
             case UNRECOGNIZED ->
                 throw new IllegalArgumentException("the VM has a disk bus that this agent doesn't know; upgrade it");
         };
+    }
+
+    private Xml scsiAddress(String numbered) {
+        return element("address")
+                .with("type", "drive")
+                .with("controller", controller)
+                .with(numbered, index);
     }
 
     /** All members must see the same names, so they come from the volume. A whole LUN has those of its array. */

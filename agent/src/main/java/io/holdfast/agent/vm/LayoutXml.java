@@ -7,6 +7,7 @@ import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Disk;
+import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Nic;
@@ -35,7 +36,7 @@ public final class LayoutXml {
 
     private final StartVm start;
     private final List<GivenDevice> given;
-    private final DiskBus diskBus;
+    private final GuestDevices devices;
     private final PciBus pci;
     private final Map<String, Slot> slots;
     private final List<String> bootOrder = new ArrayList<>();
@@ -43,7 +44,7 @@ public final class LayoutXml {
     LayoutXml(StartVm start, List<GivenDevice> given) {
         this.given = given;
         this.start = start;
-        diskBus = start.getHardware().getDevices().getDiskBus();
+        devices = start.getHardware().getDevices();
         pci = switch (start.getHardware().getMachine()) {
             case PC -> PciBus.PC;
             case Q35, Q35_SECURE_BOOT, Q35_TPM, Q35_SECURE_BOOT_TPM, VIRT, VIRT_TPM -> PciBus.Q35;
@@ -92,12 +93,19 @@ public final class LayoutXml {
         Xml scsi = controller("scsi", 0).with("model", "virtio-scsi");
         boolean scsiDrive = Virt.is(start.getHardware()) && start.getHardware().getDrive();
         return Xml.all(
-                diskBus == DiskBus.VIRTIO_BLK
+                DiskBuses.all(devices).equals(List.of(DiskBus.VIRTIO_BLK))
                         ? scsi.add(Virt.driveControllerAddress()).onlyIf(scsiDrive)
                         : placed("scsi", scsi.add(io.scsiDriver())),
+                Xml.each(DiskBuses.emulatedScsi(devices), this::emulatedScsi),
                 pci == PciBus.PC ? ofPc() : ofQ35(),
                 // Libvirt adds it by itself, after all other controllers.
                 placed("serial", controller("virtio-serial", 0)).onlyIf(slots.containsKey("serial")));
+    }
+
+    private Xml emulatedScsi(DiskBus bus) {
+        String model = DiskBuses.model(bus);
+        int index = DiskBuses.emulatedScsi(devices).indexOf(bus) + 1;
+        return placed(DiskBuses.slotName(model), controller("scsi", index).with("model", model));
     }
 
     private Xml ofPc() {
@@ -110,7 +118,8 @@ public final class LayoutXml {
         for (int index = 1; index <= bridges; index++) {
             xml = xml.add(placed("bridge" + index, controller("pci", index).with("model", "pci-bridge")));
         }
-        for (int index = 0; DiskSlot.isAta(diskBus) && slots.containsKey("sata" + index); index++) {
+        boolean emulated = DiskBuses.all(devices).stream().anyMatch(DiskBuses::isEmulated);
+        for (int index = 0; emulated && slots.containsKey("sata" + index); index++) {
             xml = xml.add(placed("sata" + index, controller("sata", index)));
         }
         return xml;
@@ -120,15 +129,31 @@ public final class LayoutXml {
     private Xml ofQ35() {
         Xml xml = Xml.all(placed("usb", xhci()), controller("pci", 0).with("model", "pcie-root"));
         int ports = ports();
+        int dmi =
+                slots.getOrDefault(PciBus.DMI_BRIDGE, Slot.getDefaultInstance()).getPci();
         for (int index = 1; index <= ports; index++) {
-            xml = xml.add(controller("pci", index).with("model", "pcie-root-port"));
+            // Libvirt would put no port beside that bridge, and the guest would count its buses otherwise.
+            xml = xml.add(controller("pci", index)
+                    .with("model", index == dmi ? "dmi-to-pci-bridge" : "pcie-root-port")
+                    .add(PciBus.addressOfPort(index).onlyIf(dmi > 0)));
         }
-        Xml bridge = controller("pci", ports + 1).with("model", "pcie-to-pci-bridge");
-        return xml.add(placed("bridge1", bridge).onlyIf(slots.containsKey("bridge1")));
+        Xml bridge = controller("pci", ports + 1);
+        return xml.add(
+                dmi > 0
+                        ? bridge.with("model", "pci-bridge").add(PciBus.addressOf(dmi, 1, 0))
+                        : placed("bridge1", bridge.with("model", "pcie-to-pci-bridge"))
+                                .onlyIf(hasBridge()));
+    }
+
+    private boolean hasBridge() {
+        return slots.containsKey("bridge1") || slots.containsKey(PciBus.DMI_BRIDGE);
     }
 
     private int ports() {
-        return slots.values().stream().mapToInt(Slot::getPci).reduce(FEWEST_PORTS, Math::max);
+        return slots.values().stream()
+                .mapToInt(Slot::getPci)
+                .filter(slot -> !pci.isBridged(slot))
+                .reduce(FEWEST_PORTS, Math::max);
     }
 
     /** The host's devices. Their places in the guest depend on their order, and not on what the host has chosen. */
@@ -161,7 +186,7 @@ public final class LayoutXml {
     }
 
     private int sparePort(int number) {
-        return ports() + (slots.containsKey("bridge1") ? 2 : 1) + number;
+        return ports() + (hasBridge() ? 2 : 1) + number;
     }
 
     private List<GivenDevice> pciDevices() {
@@ -193,16 +218,18 @@ public final class LayoutXml {
     DiskSlot diskSlot(Disk disk, int position) {
         Slot slot = slots.get(disk.getDiskId());
         if (slot == null) {
-            return DiskSlot.atStart(diskBus, disk, position);
+            return DiskSlot.atStart(devices, disk, position);
         }
         return slot.getScsi()
-                ? DiskSlot.plugged(diskBus, slot.getUnit())
-                : DiskSlot.atStart(diskBus, disk, slot.getUnit());
+                ? DiskSlot.plugged(devices, disk, slot.getUnit())
+                : DiskSlot.atStart(devices, disk, slot.getUnit());
     }
 
     /** The XML of a disk with its place. */
     Xml placed(Disk disk, Xml xml) {
-        return xml.add(boot(disk.getDiskId()), address(disk.getDiskId()).onlyIf(diskBus == DiskBus.VIRTIO_BLK));
+        return xml.add(
+                boot(disk.getDiskId()),
+                address(disk.getDiskId()).onlyIf(DiskBuses.of(devices, disk) == DiskBus.VIRTIO_BLK));
     }
 
     /** The XML of a card with its place. */
@@ -221,6 +248,6 @@ public final class LayoutXml {
 
     private Xml address(String device) {
         int slot = slots.getOrDefault(device, Slot.getDefaultInstance()).getPci();
-        return slot == 0 ? Xml.NOTHING : pci.address(pci.bus(slot), slot);
+        return slot == 0 ? Xml.NOTHING : pci.address(pci.isBridged(slot) ? ports() + 1 : pci.bus(slot), slot);
     }
 }

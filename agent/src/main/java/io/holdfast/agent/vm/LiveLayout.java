@@ -23,16 +23,16 @@ import org.w3c.dom.Element;
 
 /** The machine version and the slots of a guest that runs, read from libvirt's definition of it. */
 public final class LiveLayout {
-    /** Libvirt puts root ports on the root bus from this slot on, one on each function. */
-    private static final int FIRST_PORT_SLOT = 2;
-
-    private static final int FUNCTIONS = 8;
+    private static final String DMI_MODEL = "dmi-to-pci-bridge";
 
     private final Element domain;
     private final String machine;
     private final PciBus pci;
     /** By the index of each root port or bridge, its number. */
     private final Map<Integer, Integer> buses = new HashMap<>();
+
+    /** The index of the bridge of a Q35 that has slots for cards; -1: it has none. */
+    private int bridge = -1;
 
     public LiveLayout(Document live) {
         domain = live.getDocumentElement();
@@ -44,8 +44,9 @@ public final class LiveLayout {
                 continue; // The port of a device of the host.
             }
             if (controller.getAttribute("model").equals("pcie-root-port")) {
-                int slot = address(controller, "slot") - FIRST_PORT_SLOT;
-                buses.put(index, slot * FUNCTIONS + address(controller, "function") + 1);
+                buses.put(index, port(controller));
+            } else if (pci == PciBus.Q35 && controller.getAttribute("model").matches("(pcie-to-)?pci-bridge")) {
+                bridge = index;
             } else if (controller.getAttribute("model").matches("pci-root|pci-bridge")) {
                 buses.put(index, index);
             }
@@ -79,7 +80,8 @@ public final class LiveLayout {
                 names(disk, datastores)
                         .forEach(name -> result.addSlots(slot(name, disk)
                                 .setUnit(DiskSlot.indexOf(attribute(disk, "target", "dev")))
-                                .setScsi(attribute(disk, "target", "bus").equals("scsi"))));
+                                .setScsi(attribute(disk, "target", "bus").equals("scsi")
+                                        && guestAddress(disk, "controller").equals("0"))));
             }
         }
         return result.build();
@@ -97,6 +99,9 @@ public final class LiveLayout {
                 .toList();
         if (slot == 0 || taken.contains(slot)) {
             return Xml.NOTHING;
+        }
+        if (pci.isBridged(slot) && bridge >= 0) {
+            return pci.address(bridge, slot);
         }
         for (Map.Entry<Integer, Integer> bus : buses.entrySet()) {
             if (bus.getValue() == pci.bus(slot)) {
@@ -128,14 +133,24 @@ public final class LiveLayout {
         if (!guestAddress(device, "type").equals("pci")) {
             return 0;
         }
+        if (device.getAttribute("model").equals(DMI_MODEL)) {
+            return port(device);
+        }
         int bus = address(device, "bus");
+        if (bus == bridge && device.getTagName().equals("interface")) {
+            return PciBus.BRIDGED + address(device, "slot");
+        }
         return pci == PciBus.PC ? PciBus.ofPc(bus, address(device, "slot")) : buses.getOrDefault(bus, 0);
+    }
+
+    private static int port(Element controller) {
+        return PciBus.ofPort(address(controller, "slot"), address(controller, "function"));
     }
 
     private String name(Element controller) {
         String index = controller.getAttribute("index");
         return switch (controller.getAttribute("type")) {
-            case "scsi" -> index.equals("0") ? "scsi" : "";
+            case "scsi" -> DiskBuses.slotName(controller.getAttribute("model"));
             case "usb" -> pci == PciBus.Q35 ? "usb" : "";
             case "virtio-serial" -> "serial";
             case "sata" -> "sata" + index;
@@ -143,6 +158,7 @@ public final class LiveLayout {
                 switch (controller.getAttribute("model")) {
                     case "pci-bridge" -> "bridge" + index;
                     case "pcie-to-pci-bridge" -> "bridge1";
+                    case DMI_MODEL -> PciBus.DMI_BRIDGE;
                     default -> "";
                 };
         };

@@ -11,7 +11,31 @@ enum PciBus {
     /** One device behind each root port. The machine virt has the same. */
     Q35;
 
+    /** The slot of a bridge in the place of a root port, which has a PCI bridge behind it. */
+    static final String DMI_BRIDGE = "dmi";
+
+    /** Added to the slot of a card behind the bridge of a Q35. */
+    static final int BRIDGED = 512;
+
     private static final int SLOTS = 32;
+
+    /** Libvirt puts root ports on the root bus from this slot on, one on each function. */
+    private static final int FIRST_PORT_SLOT = 2;
+
+    private static final int FUNCTIONS = 8;
+
+    boolean isBridged(int pci) {
+        return this == Q35 && pci > BRIDGED;
+    }
+
+    static Xml addressOfPort(int port) {
+        return addressOf(0, FIRST_PORT_SLOT + (port - 1) / FUNCTIONS, (port - 1) % FUNCTIONS);
+    }
+
+    /** The number of the root port at this address of the root bus. */
+    static int ofPort(int slot, int function) {
+        return (slot - FIRST_PORT_SLOT) * FUNCTIONS + function + 1;
+    }
 
     /** The index of the PCI controller that has this slot, in a domain that this agent has defined. */
     int bus(int pci) {
@@ -24,7 +48,11 @@ enum PciBus {
     }
 
     Xml address(int bus, int pci, int function) {
-        int slot = this == Q35 ? 0 : pci < SLOTS ? pci : 1 + (pci - SLOTS) % (SLOTS - 1);
+        int slot = this == Q35 ? Math.max(0, pci - BRIDGED) : pci < SLOTS ? pci : 1 + (pci - SLOTS) % (SLOTS - 1);
+        return addressOf(bus, slot, function);
+    }
+
+    static Xml addressOf(int bus, int slot, int function) {
         return element("address")
                 .with("type", "pci")
                 .with("domain", 0)

@@ -83,7 +83,35 @@ class LayoutTest {
             devicesOfTheHostTakeNoStoredSlot(
                     host, "q35 sata 6 1", "bus='0x0b' slot='0x00' function='0x0' multifunction='on'");
             largeCardGetsItsAddressSpace(host);
+            importedGuestKeepsItsControllersAndItsBridge(host);
         }
+    }
+
+    private void importedGuestKeepsItsControllersAndItsBridge(TestHost host) throws Exception {
+        StartVm.Builder start = start(List.of("q35", "pvscsi", "7", "1"));
+        start.getHardwareBuilder()
+                .getDevicesBuilder()
+                .putDiskBuses("disk1", DiskBus.LSI)
+                .putDiskBuses("disk2", DiskBus.VIRTIO_BLK)
+                .putDiskBuses("disk6", DiskBus.SATA);
+        List<Slot> stored = Stream.of("dmi 5", "52:54:00:00:00:00 530", "lsi 1", "pvscsi 9")
+                .map(line -> line.split(" "))
+                .map(words -> Slot.newBuilder()
+                        .setDevice(words[0])
+                        .setPci(Integer.parseInt(words[1]))
+                        .setUnit(-1)
+                        .build())
+                .toList();
+        start.getLayoutBuilder().addAllSlots(stored);
+        Layout given = defined(host, start);
+        assertThat(given.getSlotsList()).containsAll(stored).noneMatch(Slot::getScsi);
+
+        start.setLayout(given);
+        List<GivenDevice> card = List.of(device(false, "00ee:02:00.0"));
+        String xml = definition(host, DomainXml.of(start.build(), ENVIRONMENT, false, card, Xml.NOTHING));
+        assertThat(layout(xml, start).getSlotsList()).containsExactlyInAnyOrderElementsOf(given.getSlotsList());
+        assertThat(xml).contains("controller='1' bus='0' target='0' unit='1'", "controller='2' bus='0' target='3'");
+        assertThat(new LiveLayout(Dom.parse(xml)).freeAddress(531).toString()).containsPattern("slot=.19");
     }
 
     private void largeCardGetsItsAddressSpace(TestHost host) throws Exception {

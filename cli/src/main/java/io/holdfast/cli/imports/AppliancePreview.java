@@ -5,6 +5,7 @@ import io.holdfast.cli.command.Details;
 import io.holdfast.cli.command.Names;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
+import io.holdfast.cli.vms.VmHardware;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +35,10 @@ final class AppliancePreview {
                 .add("priority", vm.priority());
         for (Api.ApplianceDisk disk : source.disks()) {
             String file = disk.file().isEmpty() ? session.words().of("import.emptyDisk") : disk.file();
-            details.add("disk", file + ", " + Bytes.text(disk.sizeBytes()));
+            details.add(
+                    "disk",
+                    file + ", " + Bytes.text(disk.sizeBytes())
+                            + (disk.readOnly() ? ", " + session.words().of("import.readOnly") : ""));
         }
         List<Api.Nic> cards = vm.nics();
         cards.forEach(card -> details.add(
@@ -51,7 +55,7 @@ final class AppliancePreview {
     private static String devices(Api.NewHardware hardware) {
         return Stream.of(
                         hardware.machine(),
-                        hardware.diskBus(),
+                        VmHardware.buses(hardware.diskBus(), hardware.diskBuses()),
                         hardware.nicModel(),
                         hardware.windows() ? "Windows" : "")
                 .filter(word -> !word.isEmpty())

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -180,7 +181,15 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     /** A virtual machine that the manager would take, and the names for the volumes of its disks. */
-    private record Checked(Api.ApplianceVm source, Api.NewVm body, List<String> volumes) {}
+    private record Checked(Api.ApplianceVm source, Api.NewVm body, List<String> volumes) {
+        /** Its disks, and then its firmware volume if that comes along. */
+        List<Api.ApplianceDisk> contents() {
+            return volumes.size() > source.disks().size()
+                    ? Stream.concat(source.disks().stream(), Stream.of(source.firmware()))
+                            .toList()
+                    : source.disks();
+        }
+    }
 
     @Override
     public Integer call() throws IOException {
@@ -255,17 +264,36 @@ public final class ImportCommand implements Callable<Integer> {
             var question = new Api.PreviewDriversRequest().datastore(store).virtioWin(drivers.disc());
             session.api().post("/imports/drivers/preview", question.json());
         }
+        // The variables decide whether Secure Boot is on.
+        boolean keepsFirmware = source.hasFirmware()
+                && !drivers.wanted()
+                && (firmware == null || firmware.equals(source.hardware().firmware()));
+        if (source.hasFirmware() && !keepsFirmware) {
+            dropNotes(source, "appliance-same-tpm");
+            root.warn(session.words().of("import.newFirmware"));
+        }
         Api.NewVm body = body(session, source)
                 .disks(source.disks().stream()
                         .map(disk -> new Api.NewDisk().datastore(store).sizeBytes(disk.sizeBytes()))
                         .toList());
         try {
             var answer = Json.parse(session.api().post("/vms/preview", body.json()), Api.PreviewVmAnswer::new);
-            return new Checked(source, body.name(answer.name()), answer.volumes());
+            List<String> volumes = new ArrayList<>(answer.volumes());
+            if (keepsFirmware) {
+                volumes.add(answer.firmwareVolume());
+            }
+            return new Checked(source, body.name(answer.name()), volumes);
         } catch (ApiException refused) {
             refusals.add(refused);
             return new Checked(source, body, List.of());
         }
+    }
+
+    /** An option has made them untrue. */
+    private static void dropNotes(Api.ApplianceVm source, String codes) {
+        source.notes(source.notes().stream()
+                .filter(note -> !note.code().matches(codes))
+                .toList());
     }
 
     private void show(Session session, Api.Appliance appliance, List<Checked> vms) {
@@ -287,8 +315,8 @@ public final class ImportCommand implements Callable<Integer> {
     private int take(Session session, ApplianceFiles files, Checked vm, String store) throws IOException {
         VolumeWork work = new VolumeWork(root);
         List<Api.NewDisk> disks = new ArrayList<>(vm.body().disks());
-        List<Api.ApplianceDisk> sources = vm.source().disks();
-        List<Integer> filled = IntStream.range(0, disks.size())
+        List<Api.ApplianceDisk> sources = vm.contents();
+        List<Integer> filled = IntStream.range(0, sources.size())
                 .filter(index -> !sources.get(index).file().isEmpty())
                 .boxed()
                 .toList();
@@ -299,9 +327,18 @@ public final class ImportCommand implements Callable<Integer> {
                                 new ParallelUploads.Disk(vm.volumes().get(index), files.content(sources.get(index))))
                         .toList());
         for (int at = 0; at < made.size(); at++) {
-            disks.set(
-                    filled.get(at),
-                    new Api.NewDisk().datastore(store).volume(made.get(at).id()));
+            int index = filled.get(at);
+            String volume = made.get(at).id();
+            if (index < disks.size()) {
+                disks.set(
+                        index,
+                        new Api.NewDisk()
+                                .datastore(store)
+                                .volume(volume)
+                                .readOnly(Given.flag(sources.get(index).readOnly())));
+            } else {
+                vm.body().firmwareVolume(volume).takeFirmwareVolume(true);
+            }
         }
         String created = "";
         try {
@@ -325,6 +362,7 @@ public final class ImportCommand implements Callable<Integer> {
         Api.NewHardware hardware = source.hardware();
         if (firmware != null) {
             hardware.firmware(firmware).tpm(hardware.tpm() && !firmware.equals("bios"));
+            hardware.secureBoot2023(Given.flag(hardware.secureBoot2023() && firmware.equals("secure-boot")));
         }
         hardware.setAll(devices.given());
         if (hardware.hasTimeZone() && !hardware.windows() && !devices.given().hasTimeZone()) {
@@ -332,9 +370,12 @@ public final class ImportCommand implements Callable<Integer> {
         }
         Api.NewVm body = new Api.NewVm();
         body.setAll(source.settings());
-        if (hardware.machine().equals("pc")
-                && (hardware.tpm() || hardware.firmware().equals("secure-boot"))) {
-            hardware.machine("q35");
+        if (devices.given().hasDiskBuses()) {
+            dropNotes(source, "appliance-(other-bus|lsi)");
+        }
+        if (!chipset(hardware).equals(hardware.machine())) {
+            root.warn(session.words().of("import.otherChipset", chipset(hardware)));
+            hardware.machine(chipset(hardware));
             body.slots(null);
         }
         boolean keepsName = name == null && body.hasName();
@@ -350,6 +391,17 @@ public final class ImportCommand implements Callable<Integer> {
                 .nics(cards.isEmpty() ? null : cards)
                 .encrypted(encryption.given())
                 .hardware(hardware);
+    }
+
+    /** Only q35 has a TPM and Secure Boot, and only pc has IDE. */
+    private static String chipset(Api.NewHardware hardware) {
+        boolean needsQ35 = hardware.tpm() || hardware.firmware().equals("secure-boot");
+        boolean ide = hardware.diskBus().equals("ide") || hardware.diskBuses().containsValue("ide");
+        return switch (hardware.machine()) {
+            case "pc" -> needsQ35 ? "q35" : "pc";
+            case "q35" -> ide && !needsQ35 ? "pc" : "q35";
+            default -> hardware.machine();
+        };
     }
 
     private List<Api.Nic> cards(Session session, Api.ApplianceVm source) {

@@ -539,9 +539,11 @@ public final class VmCommands implements Runnable {
             @Parameters(paramLabel = "NAME", description = "Name or id") String name,
             @Parameters(paramLabel = "FILE", description = "A new file") Path file,
             @Option(names = "--decrypt", description = "Needed for an encrypted VM: the OVA is not encrypted")
-                    boolean decrypt)
+                    boolean decrypt,
+            @Option(names = "--without-tpm", description = "Leave the keys in its TPM out of the OVA")
+                    boolean withoutTpm)
             throws IOException {
-        return new VolumeWork(root).exportVm(name, file, decrypt);
+        return new VolumeWork(root).exportVm(name, file, decrypt, withoutTpm);
     }
 
     private static List<String> all(@Nullable List<String> repeated) {

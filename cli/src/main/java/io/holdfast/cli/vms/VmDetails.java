@@ -270,7 +270,8 @@ final class VmDetails {
     private static String devices(Api.Hardware hardware) {
         return !hardware.hasDiskBus()
                 ? ""
-                : hardware.diskBus() + ", " + hardware.nicModel() + (hardware.windows() ? ", Windows" : "")
+                : VmHardware.buses(hardware.diskBus(), hardware.diskBuses()) + ", " + hardware.nicModel()
+                        + (hardware.windows() ? ", Windows" : "")
                         + (hardware.hasTimeZone() ? " (" + hardware.timeZone() + ")" : "")
                         + (hardware.secureBoot2023() ? ", Secure Boot 2023" : "")
                         + (hardware.passthrough().isEmpty() ? "" : ", " + String.join(" + ", hardware.passthrough()));

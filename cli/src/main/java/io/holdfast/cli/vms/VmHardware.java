@@ -3,6 +3,9 @@ package io.holdfast.cli.vms;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.Given;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -44,15 +47,13 @@ public final class VmHardware extends VmTuning {
 
     @Option(
             names = "--disk-bus",
-            paramLabel = "BUS",
-            description = "virtio-scsi or virtio-blk; or sata or ide, which need no driver")
+            paramLabel = "[DISK=]BUS",
+            split = ",",
+            description = "virtio-scsi, virtio-blk, sata, ide, lsi, megasas or pvscsi; such as sata,disk1=virtio-blk")
     @Nullable
-    String diskBus;
+    List<String> diskBuses;
 
-    @Option(
-            names = "--nic-model",
-            paramLabel = "MODEL",
-            description = "virtio; or e1000e, e1000 or rtl8139, which need no driver")
+    @Option(names = "--nic-model", paramLabel = "MODEL", description = "virtio; or e1000e, e1000, rtl8139 or vmxnet3")
     @Nullable
     String nicModel;
 
@@ -85,9 +86,23 @@ public final class VmHardware extends VmTuning {
     @Nullable
     List<String> passthrough;
 
+    /** As {@code --disk-bus} takes them. */
+    public static String buses(String usual, Map<String, String> others) {
+        return usual
+                + others.entrySet().stream()
+                        .map(other -> "," + other.getKey() + "=" + other.getValue())
+                        .collect(Collectors.joining());
+    }
+
     public Api.HardwareChange given() {
+        Map<String, String> buses = new TreeMap<>();
+        for (String word : diskBuses == null ? List.<String>of() : diskBuses) {
+            int sign = word.indexOf('=');
+            buses.put(word.substring(0, Math.max(0, sign)), word.substring(sign + 1));
+        }
         return new Api.HardwareChange()
-                .diskBus(diskBus)
+                .diskBus(buses.remove(""))
+                .diskBuses(diskBuses == null ? null : buses)
                 .nicModel(nicModel)
                 .windows(windows)
                 .timeZone(timeZone)

@@ -127,15 +127,21 @@ public record VolumeWork(Holdfast root) {
     }
 
     /** Saves a VM that is off as an OVA. */
-    public int exportVm(String name, Path file, boolean decrypt) throws IOException {
+    public int exportVm(String name, Path file, boolean decrypt, boolean withoutTpm) throws IOException {
         requireNew(file);
         Session session = root.session();
         Api.Vm vm = session.api().read(ApiClient.path("vms", name), Api.Vm::new);
+        String query = ((decrypt ? "decrypt=true " : "") + (withoutTpm ? "withoutTpm=true" : ""))
+                .strip()
+                .replace(' ', '&');
         download(
                 session,
-                ApiClient.path("vms", vm.id(), "ova", "content") + (decrypt ? "?decrypt=true" : ""),
+                ApiClient.path("vms", vm.id(), "ova", "content") + (query.isEmpty() ? "" : "?" + query),
                 vm.name(),
                 file);
+        if (vm.hardware().tpm() && !withoutTpm) {
+            root.warn(session.words().of("vm.exportedTpm", file));
+        }
         return session.done(vm.toString(), "vm.exported", vm.name(), file, Bytes.text(Files.size(file)));
     }
 
@@ -369,13 +375,14 @@ public record VolumeWork(Holdfast root) {
                 session.api().read("/datastores", Api.ListDatastoresAnswer::new).items()) {
             if (datastore.sharedPath().exists() || datastore.hasCeph() || datastore.hasSan()) {
                 if (!found.isEmpty()) {
-                    throw root.wrong("there are several shared directories or Ceph pools; choose one with --datastore");
+                    throw root.wrong("several datastores take volumes; choose one with --datastore");
                 }
                 found = datastore.name();
             }
         }
         if (found.isEmpty()) {
-            throw root.wrong("no datastore is a shared directory; add one: datastore add NAME --path PATH");
+            throw root.wrong(
+                    "no datastore takes volumes; add NFS, a shared directory, a SAN or a Ceph pool with datastore add. Among several, choose one with --datastore");
         }
         return found;
     }

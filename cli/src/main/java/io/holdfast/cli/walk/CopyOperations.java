@@ -79,14 +79,13 @@ final class CopyOperations {
         }
     }
 
-    /** Its disks are compressed, so only their headers are counted. */
+    /** Its disks are compressed, so only their headers are counted. UEFI's variables come as one more. */
     static Attempt exportOva(TestVm vm) {
+        int files = vm.content.disks().size() + (vm.read().hasFirmwareVolume() ? 1 : 0);
         String archive = letters(vm.requests.download(vm.path() + "/ova/content?decrypt=true"));
         return Attempt.of("")
                 .proof(() -> WalkFailure.require(
-                        archive.split("createType=\"streamOptimized\"", -1).length
-                                == vm.content.disks().size() + 1,
-                        "incompleteCopy"));
+                        archive.split("createType=\"streamOptimized\"", -1).length == files + 1, "incompleteCopy"));
     }
 
     static Attempt backUp(TestVm vm) {

@@ -5,12 +5,23 @@ package io.holdfast.core.inventory;
  *
  * @param device a card's MAC address, a disk's id, or the name of a controller
  * @param pci on Q35 the number of its root port, from 1. On a PC its slot: 3 to 31 on the first bus, then 31 more for
- *     each bridge. 0: it has none
+ *     each bridge. 0: it has none. See also {@link #BRIDGED}
  * @param unit the number of a disk, from 0; {@link #NO_UNIT} for other devices
- * @param scsi the disk was plugged into a running VM with SATA or IDE, which have no hot plug. So it is on SCSI
+ * @param scsi the disk was plugged into a running VM whose bus has no hot plug. So it is on virtio-scsi
  */
 public record Slot(String device, int pci, int unit, boolean scsi) {
     public static final int NO_UNIT = -1;
+
+    /**
+     * Added to the slot of a card that sits behind the bridge of a Q35, as it did on the platform that it came from.
+     */
+    public static final int BRIDGED = 512;
+
+    /**
+     * A bridge of Q35 in the place of a root port, with a PCI bridge behind it, as Proxmox VE has them. Linux names the
+     * cards there otherwise than behind the usual bridge, which sits in a root port.
+     */
+    public static final String DMI_BRIDGE = "dmi";
 
     private static final int LIMIT = 1024;
 

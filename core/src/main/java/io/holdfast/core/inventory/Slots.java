@@ -27,8 +27,6 @@ public final class Slots {
     private static final int SATA_PORTS = 6;
     /** The first two SATA ports belong to the CD-ROM drives. */
     private static final int DRIVES = 2;
-    /** The second channel of IDE. The first one belongs to the CD-ROM drives. */
-    public static final int IDE_DISKS = 2;
 
     private final Vm vm;
     private final TreeMap<String, Slot> slots = new TreeMap<>();
@@ -83,13 +81,29 @@ public final class Slots {
             case VIRTIO_SCSI -> "scsi-0:0:0:" + slot.unit();
             case SATA -> "sata-" + port / SATA_PORTS + ":" + port % SATA_PORTS;
             case IDE -> "ide-1:" + slot.unit();
+            case LSI, MEGASAS, PVSCSI -> bus(disk).controller() + "-0:0:" + slot.unit() + ":0";
         };
     }
 
     private String pciAddress(int pci) {
-        int behind = pci - BUS_SLOTS;
-        int bus = !pc() ? pci : behind < 0 ? 0 : 1 + behind / (BUS_SLOTS - 1);
-        int slot = !pc() ? 0 : behind < 0 ? pci : 1 + behind % (BUS_SLOTS - 1);
+        if (pc()) {
+            int behind = pci - BUS_SLOTS;
+            return behind < 0
+                    ? pciAddress(0, pci)
+                    : pciAddress(1 + behind / (BUS_SLOTS - 1), 1 + behind % (BUS_SLOTS - 1));
+        }
+        // The bus behind the bridge is counted right after the bridge's own.
+        int bridge = get(hasDmiBridge() ? Slot.DMI_BRIDGE : "bridge1").pci();
+        return pci > Slot.BRIDGED
+                ? pciAddress(bridge + 1, pci - Slot.BRIDGED)
+                : pciAddress(bridge > 0 && pci > bridge ? pci + 1 : pci, 0);
+    }
+
+    private boolean hasDmiBridge() {
+        return !pc() && get(Slot.DMI_BRIDGE).pci() > 0;
+    }
+
+    private static String pciAddress(int bus, int slot) {
         return String.format(Locale.ROOT, "pci-0000:%02x:%02x.0", bus, slot);
     }
 
@@ -119,18 +133,26 @@ public final class Slots {
     }
 
     private DiskBus bus(Disk disk) {
-        DiskBus bus = vm.hardware().devices().diskBus();
         Slot slot = get(disk.id());
-        if (bus.isAta() && (disk.readOnly() || disk.shared() || slot.scsi())) {
-            return DiskBus.VIRTIO_SCSI;
-        }
-        return bus == DiskBus.IDE && slot.unit() >= IDE_DISKS ? DiskBus.SATA : bus;
+        return vm.hardware()
+                .devices()
+                .busOf(disk.id())
+                .taking(slot.unit(), disk.readOnly() || disk.shared() || slot.scsi());
     }
 
     private void fill() {
         List<String> disks = disks(vm).stream().map(Disk::id).toList();
         new Numbers(0, UNITS - 1, Slot::unit, Slot::withUnit, Slot.NO_UNIT).give(disks, disks);
         List<String> devices = pciDevices();
+        if (!pc() && devices.contains("bridge1") && get("bridge1").pci() == 0) {
+            // The guest numbers the buses after a bridge anew, and would rename the cards there.
+            int last = all().stream()
+                    .mapToInt(Slot::pci)
+                    .filter(pci -> pci < Slot.BRIDGED)
+                    .max()
+                    .orElse(0);
+            slots.put("bridge1", get("bridge1").withPci(last + 1));
+        }
         Numbers pci = pc()
                 ? new Numbers(FIRST_PC_SLOT, BUS_SLOTS - 1, Slot::pci, Slot::withPci, 0)
                 : new Numbers(1, ROOT_PORTS, Slot::pci, Slot::withPci, 0);
@@ -139,7 +161,7 @@ public final class Slots {
 
     /** In libvirt's order: bridges, cards, controllers, disks, the balloon. */
     private List<String> pciDevices() {
-        DiskBus bus = vm.hardware().devices().diskBus();
+        List<DiskBus> buses = vm.hardware().devices().buses();
         int sata = disks(vm).stream()
                 .filter(disk -> bus(disk) == DiskBus.SATA)
                 .mapToInt(disk -> 1 + (DRIVES + get(disk.id()).unit()) / SATA_PORTS)
@@ -147,9 +169,10 @@ public final class Slots {
                 .orElse(0);
         List<String> devices = new ArrayList<>();
         vm.nics().forEach(nic -> devices.add(nic.mac()));
-        if (bus != DiskBus.VIRTIO_BLK) {
+        if (!buses.equals(List.of(DiskBus.VIRTIO_BLK))) {
             devices.add("scsi");
         }
+        buses.stream().filter(DiskBus::isEmulatedScsi).forEach(bus -> devices.add(bus.controller()));
         if (!pc()) {
             devices.add("usb");
         }
@@ -157,17 +180,20 @@ public final class Slots {
             devices.add("sata" + index);
         }
         devices.add("serial");
-        if (bus == DiskBus.VIRTIO_BLK) {
-            disks(vm).forEach(disk -> devices.add(disk.id()));
-        }
+        disks(vm).stream().filter(disk -> bus(disk) == DiskBus.VIRTIO_BLK).forEach(disk -> devices.add(disk.id()));
         if (vm.hardware().tuning().fast()) {
             devices.add("balloon");
         }
+        if (hasDmiBridge()) {
+            devices.addFirst(Slot.DMI_BRIDGE);
+            return devices;
+        }
+        boolean bridged = vm.nics().stream().anyMatch(nic -> get(nic.mac()).pci() > Slot.BRIDGED);
         // A PC keeps a slot free for one more bridge. Q35 has one SATA controller built in; more sit behind a bridge,
         // which stays for good: the guest numbers the buses after it anew without it.
         int bridges = pc()
                 ? Math.ceilDiv(Math.max(0, devices.size() + 1 - (BUS_SLOTS - FIRST_PC_SLOT)), BUS_SLOTS - 2)
-                : (sata > 1 ? 1 : 0);
+                : (sata > 1 || bridged ? 1 : 0);
         for (int index = 1; index <= bridges || get("bridge" + index).pci() > 0; index++) {
             devices.add(index - 1, "bridge" + index);
         }
@@ -204,7 +230,7 @@ public final class Slots {
                     open.add(device);
                 } else {
                     used.set(its);
-                    last = Math.max(last, its);
+                    last = its > Slot.BRIDGED && !pc() ? last : Math.max(last, its);
                     lastDisk = disks.contains(device) ? Math.max(lastDisk, its) : lastDisk;
                 }
             }

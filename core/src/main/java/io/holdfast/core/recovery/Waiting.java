@@ -77,6 +77,7 @@ public record Waiting(Reason reason, List<String> arguments) {
         CPU_UNREAD(Message.WAIT_CPU_UNREAD),
         SHARED_DISK(Message.WAIT_SHARED_DISK),
         PASSTHROUGH(Message.WAIT_PASSTHROUGH),
+        LSI(Message.WAIT_LSI),
         MOVES_AT_A_TIME(Message.WAIT_MOVES_AT_A_TIME),
         OTHERS_MOVE_FIRST(Message.WAIT_OTHERS_MOVE_FIRST),
         RECOVERY_FIRST(Message.WAIT_RECOVERY_FIRST);

@@ -232,6 +232,7 @@ public enum Message implements Wording {
     WAIT_MOVE_NEEDS_STOP,
     WAIT_SHARED_DISK,
     WAIT_PASSTHROUGH,
+    WAIT_LSI,
     WAIT_MOVES_AT_A_TIME,
     WAIT_CPU,
     WAIT_CPU_UNREAD,

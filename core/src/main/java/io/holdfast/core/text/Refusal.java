@@ -83,6 +83,7 @@ public enum Refusal implements Text {
     REJECT_SCHEDULE,
     REJECT_TPM,
     REJECT_IDE,
+    REJECT_UEFI_SCSI,
     REJECT_SECOND_DRIVE,
     REJECT_BOOT_ORDER,
     REJECT_CPU_UNTOLD,

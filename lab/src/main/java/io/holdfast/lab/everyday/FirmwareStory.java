@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 
 /**
  * A guest keeps one number in a variable of the real OVMF, and one in the real swtpm. It must find both again after the
- * work on its firmware volume. The walk over pairs has all other operations.
+ * work on its firmware volume. The walk over pairs has all other operations. Then the BIOS boots guests of other
+ * platforms.
  */
 public final class FirmwareStory {
     private static final String MAKER = "lab/src/main/resources/io/holdfast/lab/firmware/disk.sh";
@@ -35,7 +36,7 @@ public final class FirmwareStory {
     @Command(
             name = "firmware",
             mixinStandardHelpOptions = true,
-            description = "UEFI variables and the TPM follow the first disk, and can be kept for a later VM.")
+            description = "UEFI variables and the TPM follow a disk, a later VM and an OVA. Imported guests boot.")
     public static final class Run implements Callable<Integer> {
         @Option(names = "--storage", defaultValue = "directory", description = "directory (default), ceph or san")
         String storage = "";
@@ -60,6 +61,9 @@ public final class FirmwareStory {
         }
         Cluster.step(progress, "disk moves", _ -> diskMoves());
         Cluster.step(progress, "kept for a later VM", _ -> kept());
+        Cluster.step(progress, "export and import", _ -> exported(encrypt));
+        Cluster.step(progress, "guest of Proxmox", _ -> new KvmImports(site).proxmox());
+        Cluster.step(progress, "guest of libvirt", _ -> new KvmImports(site).libvirt());
     }
 
     private String windows() {
@@ -112,8 +116,26 @@ public final class FirmwareStory {
         site.type("vm create d --firmware uefi --tpm --firmware-volume " + firmware + " --disk-bus virtio-blk --disk "
                 + disk.datastore().name() + ":" + disk.volume() + SMALL);
         start("d");
-        String seen = sees("d", 2, 2);
+        return sees("d", 2, 2);
+    }
+
+    private String exported(boolean encrypted) {
+        stop("d");
+        String whole = site.folder().resolve("d.ova").toString();
+        String withoutTpm = site.folder().resolve("without-tpm.ova").toString();
+        String export = "vm export d " + (encrypted ? "--decrypt " : "");
+        site.type(export + whole);
+        site.type(export + withoutTpm + " --without-tpm");
         remove("d");
+        String options = " --datastore " + ONE + (encrypted ? " --encrypted" : "");
+        site.type("import " + withoutTpm + " --name e" + options);
+        site.type("import " + whole + " --name f" + options);
+        start("e");
+        String seen = sees("e", 2, 0);
+        remove("e");
+        start("f");
+        seen += ", and " + sees("f", 2, 2);
+        remove("f");
         return seen;
     }
 

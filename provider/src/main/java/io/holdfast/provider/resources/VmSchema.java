@@ -117,11 +117,11 @@ final class VmSchema {
                             .kept()
                             .at("/hardware/cpuModel"),
                     text("disk_bus", "Of all disks.")
-                            .oneOf("virtio-scsi", "virtio-blk", "sata", "ide")
+                            .oneOf("virtio-scsi", "virtio-blk", "sata", "ide", "lsi", "megasas", "pvscsi")
                             .kept()
                             .at("/hardware/diskBus"),
                     text("nic_model", "Of all cards.")
-                            .oneOf("virtio", "e1000e", "e1000", "rtl8139")
+                            .oneOf("virtio", "e1000e", "e1000", "rtl8139", "vmxnet3")
                             .kept()
                             .at("/hardware/nicModel"),
                     list("devices", "The label of each passthrough device, from its next start on.")

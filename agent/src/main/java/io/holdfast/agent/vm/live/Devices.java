@@ -145,7 +145,7 @@ public final class Devices {
                     ? DomainXml.disk(plug.getDisk(), freeSlot(live, plug), io, run.member(), environment)
                             .add(SharedDiskXml.plugged(plug.getDisk(), source(plug.getDisk(), environment)))
                     : DomainXml.nic(plug.getNic(), run.vmId(), run.run(), plug.getDevices(), io, environment);
-            boolean onPci = !plug.hasDisk() || plug.getDevices().getDiskBus() == DiskBus.VIRTIO_BLK;
+            boolean onPci = !plug.hasDisk() || freeSlot(live, plug).bus() == DiskBus.VIRTIO_BLK;
             Xml address =
                     onPci ? new LiveLayout(live).freeAddress(plug.getSlot().getPci()) : Xml.NOTHING;
             parts.hypervisor().plug(run.uuid(), device.add(address).toString());
@@ -335,7 +335,7 @@ public final class Devices {
                 .map(target -> target.getAttribute("dev"))
                 .collect(Collectors.toSet());
         return IntStream.concat(IntStream.of(Math.max(0, plug.getSlot().getUnit())), IntStream.range(0, MOST_DISKS))
-                .mapToObj(index -> DiskSlot.plugged(plug.getDevices().getDiskBus(), index))
+                .mapToObj(index -> DiskSlot.plugged(plug.getDevices(), plug.getDisk(), index))
                 .filter(slot -> !taken.contains(slot.target()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the VM has " + MOST_DISKS + " disks already"));

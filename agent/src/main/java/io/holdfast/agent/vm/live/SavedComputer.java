@@ -48,6 +48,12 @@ final class SavedComputer {
             throw new IllegalArgumentException("the guest has vCPUs or memory that were hot-added, and could not "
                     + "resume with them; shut the VM down and start it first");
         }
+        // QEMU aborts if that controller has an open request.
+        if (Dom.elements(domain, "controller").stream()
+                .anyMatch(controller -> controller.getAttribute("model").equals("lsilogic"))) {
+            throw new IllegalArgumentException("QEMU can't save the memory of a guest with the disk bus lsi; shut the "
+                    + "VM down, or take a snapshot without memory");
+        }
         Element count = Dom.elements(domain, "vcpu").getFirst();
         String cores = count.hasAttribute("current") ? count.getAttribute("current") : count.getTextContent();
         long disks = Dom.elements(domain, "disk").stream()

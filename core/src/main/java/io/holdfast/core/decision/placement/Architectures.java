@@ -85,7 +85,7 @@ public final class Architectures {
                         && vm.boot().kernel().isEmpty())) {
             return refused(vm, "hardware.firmware", Phrase.ARM_FIRMWARE);
         }
-        if (devices.diskBus() == GuestDevices.DiskBus.SATA) {
+        if (devices.buses().stream().anyMatch(GuestDevices.DiskBus::isEmulated)) {
             return refused(vm, "hardware.diskBus", Phrase.ARM_DISK_BUS);
         }
         if (devices.nicModel() != GuestDevices.NicModel.VIRTIO) {

@@ -7,6 +7,7 @@ import io.holdfast.core.health.HostFacts;
 import io.holdfast.core.health.MachineVersions;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.inventory.AdminState;
+import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.HostId;
@@ -35,6 +36,8 @@ public final class LiveTargets {
     private static final Waiting SHARED_DISK = new Waiting(Waiting.Reason.SHARED_DISK, List.of());
 
     private static final Waiting PASSTHROUGH = new Waiting(Waiting.Reason.PASSTHROUGH, List.of());
+
+    private static final Waiting LSI = new Waiting(Waiting.Reason.LSI, List.of());
 
     private final StepDraft turn;
     private final Map<Demand, List<HostId>> judged = new HashMap<>();
@@ -78,6 +81,9 @@ public final class LiveTargets {
     }
 
     private static @Nullable Waiting neverLive(Vm vm) {
+        if (vm.hardware().devices().buses().contains(GuestDevices.DiskBus.LSI)) {
+            return LSI;
+        }
         return vm.sharesDisks() ? SHARED_DISK : vm.hasPassthrough() ? PASSTHROUGH : null;
     }
 

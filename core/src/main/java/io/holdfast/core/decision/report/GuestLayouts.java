@@ -53,7 +53,6 @@ final class GuestLayouts {
     /** The guest's slots, without those of devices that the record does not have. */
     private static List<Slot> seen(Vm vm, GuestLayout layout) {
         List<Slot> result = new ArrayList<>();
-        boolean ata = vm.hardware().devices().diskBus().isAta();
         for (Slot slot : layout.slots()) {
             boolean controller = slot.unit() == Slot.NO_UNIT && !slot.device().contains(":");
             if (controller || vm.nics().stream().anyMatch(nic -> nic.mac().equals(slot.device()))) {
@@ -61,7 +60,8 @@ final class GuestLayouts {
             }
             for (Disk disk : vm.disks()) {
                 if (disk.id().equals(slot.device())) {
-                    result.add(slot.withScsi(ata && slot.scsi() && !disk.readOnly()));
+                    boolean emulated = vm.hardware().devices().busOf(disk.id()).isEmulated();
+                    result.add(slot.withScsi(emulated && slot.scsi() && !disk.readOnly()));
                 }
             }
         }

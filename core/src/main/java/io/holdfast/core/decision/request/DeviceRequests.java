@@ -199,10 +199,10 @@ final class DeviceRequests {
             position = unit > place.unit() || disks.get(index).firmware() ? index : position;
         }
         disks.add(position, plug.disk());
-        boolean ata = present.hardware().devices().diskBus().isAta();
+        boolean emulated = present.hardware().devices().busOf(id).isEmulated();
         List<Slot> places = new ArrayList<>(slots.all());
         places.removeIf(slot -> slot.device().equals(id));
-        places.add(place.withScsi(ata && runs && !plug.disk().readOnly()));
+        places.add(place.withScsi(emulated && runs && !plug.disk().readOnly()));
         return Slots.fixed(present.withDisks(disks).withSlots(places));
     }
 

@@ -52,7 +52,7 @@ final class DiskMirrors {
         // A running disk can't stop passing discards on, and NFS could deliver one after the run's end.
         boolean discards = !disk.firmware()
                 && !disk.readOnly()
-                && vm.hardware().devices().diskBus() != GuestDevices.DiskBus.VIRTIO_BLK
+                && vm.hardware().devices().busOf(disk.id()) != GuestDevices.DiskBus.VIRTIO_BLK
                 && !isDirectory(turn, disk.datastore());
         if (discards && isDirectory(turn, volume.datastore())) {
             return reject(Rejected.Code.CONFLICT, "replaces", Refusal.REJECT_DISK_MOVE_DISCARDS, disk.id(), vm.name());

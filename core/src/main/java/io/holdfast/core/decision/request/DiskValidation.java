@@ -68,9 +68,15 @@ final class DiskValidation {
                 && (!vm.hardware().firmware().uefi() || vm.hardware().machine() == Hardware.Machine.PC)) {
             return reject(Rejected.Code.INVALID, "hardware.tpm", Refusal.REJECT_TPM);
         }
-        if (vm.hardware().devices().diskBus() == GuestDevices.DiskBus.IDE
+        if (vm.hardware().devices().buses().contains(GuestDevices.DiskBus.IDE)
                 && vm.hardware().machine() != Hardware.Machine.PC) {
             return reject(Rejected.Code.INVALID, "hardware.diskBus", Refusal.REJECT_IDE);
+        }
+        if (vm.hardware().firmware().uefi()
+                && vm.bootDisks().stream()
+                        .limit(1)
+                        .anyMatch(disk -> vm.hardware().devices().busOf(disk).isEmulatedScsi())) {
+            return reject(Rejected.Code.INVALID, "hardware.diskBus", Refusal.REJECT_UEFI_SCSI);
         }
         if (vm.hardware().bootOrder().isEmpty()) {
             return reject(Rejected.Code.INVALID, "hardware.bootOrder", Refusal.REJECT_BOOT_ORDER);

@@ -108,8 +108,9 @@ final class SharedDiskGuard {
 
     private static @Nullable Rejected unfit(StepDraft turn, Vm vm, @Nullable Vm was) {
         if (Stream.of(vm, vm.atNextStart())
-                        .anyMatch(each -> each.hardware().devices().diskBus() == GuestDevices.DiskBus.VIRTIO_BLK)
-                && vm.disks().stream().anyMatch(disk -> disk.format() == DiskFormat.SHARED_LUN)) {
+                .anyMatch(each -> vm.disks().stream()
+                        .anyMatch(disk -> disk.format() == DiskFormat.SHARED_LUN
+                                && each.hardware().devices().busOf(disk.id()) == GuestDevices.DiskBus.VIRTIO_BLK))) {
             return invalid(Refusal.REJECT_SHARING_BUS, vm.name());
         }
         if (was == null || was.sharesDisks() == vm.sharesDisks()) {

@@ -24,6 +24,7 @@ import io.holdfast.manager.frame.view.Fields;
 import io.holdfast.manager.frame.view.GuestDeviceFields;
 import io.holdfast.manager.frame.view.TuningFields;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** What kind of computer a VM is, as fields of a body. */
 final class HardwareFields {
     private static final int MAX_SLOT = 255;
+    private static final int MAX_BRIDGED_SLOT = 31;
 
     private HardwareFields() {}
 
@@ -136,17 +138,25 @@ final class HardwareFields {
     }
 
     /** The places that the body names for devices. That of a card which the VM lacks is left out. */
-    static List<Slot> slots(Fields body, List<Nic> nics) {
+    static List<Slot> slots(Fields body, List<Nic> nics, Hardware.Machine machine) {
         List<Slot> slots = new ArrayList<>();
         for (Fields fields : body.objects("slots")) {
             String device = fields.text("device");
-            if (!device.matches("(nic|disk|sata|bridge)\\d{1,3}|scsi|usb|serial|balloon")) {
+            if (!device.matches("(nic|disk|sata|bridge)\\d{1,3}|scsi|lsi|megasas|pvscsi|usb|serial|balloon|dmi")) {
                 String field = fields.path("device");
                 throw ProblemException.about(field, ProblemText.FIELD_VALUE, field, device, "nic0, disk0, scsi, …");
             }
+            boolean bridged = fields.flag("bridged", false);
+            if ((bridged && !device.startsWith("nic"))
+                    || ((bridged || device.equals(Slot.DMI_BRIDGE)) && machine != Hardware.Machine.Q35)) {
+                String field = fields.path("device");
+                throw ProblemException.about(field, ProblemText.FIELD_VALUE, field, device, "nic0, nic1, … (q35)");
+            }
             Slot slot = new Slot(
                     device,
-                    fields.has("pci") ? fields.within("pci", 0, MAX_SLOT) : 0,
+                    bridged
+                            ? Slot.BRIDGED + fields.within("pci", 1, MAX_BRIDGED_SLOT)
+                            : fields.has("pci") ? fields.within("pci", 0, MAX_SLOT) : 0,
                     fields.has("unit") ? fields.within("unit", 0, MAX_SLOT) : Slot.NO_UNIT,
                     fields.flag("scsi", false));
             fields.end();
@@ -180,19 +190,27 @@ final class HardwareFields {
     }
 
     /**
-     * This VM, unless a boot disk is none of its disks.
+     * This VM, unless its hardware names a disk that it lacks.
      *
-     * @param former boot disks; they may have gone, and may be replaced
+     * @param former hardware; the disks that it names may have gone, and may be replaced
      */
-    static Vm withKnownBootDisks(Vm vm, List<String> former) {
+    static Vm withKnownDisks(Vm vm, Hardware former) {
+        requireDisks(vm, "hardware.bootDisks", vm.hardware().bootDisks(), former.bootDisks());
+        requireDisks(
+                vm,
+                "hardware.diskBuses",
+                vm.hardware().devices().diskBuses().keySet(),
+                former.devices().diskBuses().keySet());
+        return vm;
+    }
+
+    private static void requireDisks(Vm vm, String field, Collection<String> named, Collection<String> former) {
         List<String> disks = Slots.disks(vm).stream().map(Disk::id).toList();
-        for (String disk : vm.hardware().bootDisks()) {
+        for (String disk : named) {
             if (!disks.contains(disk) && !former.contains(disk)) {
-                String field = "hardware.bootDisks";
                 throw ProblemException.about(field, ProblemText.FIELD_VALUE, field, disk, String.join(", ", disks));
             }
         }
-        return vm;
     }
 
     /** A model that no host has was mistyped. */

@@ -15,6 +15,7 @@ import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.view.Fields;
 import io.holdfast.manager.storage.volumes.FirmwareVolumes;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ record NewFirmware(
         @Nullable Template template) {
     private static final String DATASTORE = "firmwareDatastore";
     private static final String VOLUME = "firmwareVolume";
+    private static final String TAKE = "takeFirmwareVolume";
     private static final String TPM_STATE = "tpmState";
 
     /** What becomes of the original's TPM. */
@@ -38,9 +40,17 @@ record NewFirmware(
         NEW
     }
 
+    /** The VM gets the named volume itself, and no copy. */
+    boolean isTaken() {
+        return fields.flag(TAKE, false);
+    }
+
     /** Null: the VM has a BIOS, or no datastore for the volume, for which the core refuses it. */
     @Nullable
     Volume volume(VmId id, String name, Hardware hardware, List<Disk> disks) {
+        if (isTaken()) {
+            return taken(id, hardware);
+        }
         Volume.Source source = source(hardware);
         if (!hardware.firmware().uefi()) {
             if (fields.has(DATASTORE)) {
@@ -76,16 +86,30 @@ record NewFirmware(
                 .orElse(null);
     }
 
-    /** A copy of the firmware volume that a deleted VM has left. */
-    private Volume.Source kept(Hardware hardware, boolean newTpm) {
+    private Volume taken(VmId id, Hardware hardware) {
+        Volume volume = named(hardware, vm -> !vm.id().equals(id));
+        if (volume.source() != null || volume.stage() != Volume.Stage.READY) {
+            throw ProblemException.said(422, VOLUME, VmText.FIRMWARE_VOLUME.of());
+        }
+        return volume;
+    }
+
+    /** @param others the VMs that must not have it. A repeated request has made its own already */
+    private Volume named(Hardware hardware, Predicate<Vm> others) {
         Volume volume = Directory.volumeIn(state, VOLUME, fields.text(VOLUME));
         Rights.present().requireImageInFolder(state, VOLUME, volume.datastore(), volume.file());
         if (!hardware.firmware().uefi()
                 || volume.image()
                 || volume.sizeBytes() != Disk.FIRMWARE_BYTES
-                || state.vms().values().stream().anyMatch(volume::usedBy)) {
+                || state.vms().values().stream().filter(others).anyMatch(volume::usedBy)) {
             throw ProblemException.said(422, VOLUME, VmText.FIRMWARE_VOLUME.of());
         }
+        return volume;
+    }
+
+    /** A copy of the firmware volume that a deleted VM has left. */
+    private Volume.Source kept(Hardware hardware, boolean newTpm) {
+        Volume volume = named(hardware, _ -> true);
         return new Volume.Source.Firmware(
                 new Volume.Source.Copy(volume.datastore(), volume.file(), volume.format()), null, newTpm);
     }

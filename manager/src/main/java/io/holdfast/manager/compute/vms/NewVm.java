@@ -42,6 +42,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +57,9 @@ import org.jspecify.annotations.Nullable;
 /** What the body of a request for a new VM asks for: the VM, and the volumes that are made for it. */
 public final class NewVm {
     public static final String SEED = VolumeWorks.SEED;
+
+    /** The ids that a request may give to disks. */
+    public static final String DISK_ID = "disk\\d{1,3}";
 
     private final VmId id;
     /** Makes the ids of the new volumes. A repeated request has the same one. */
@@ -282,8 +286,9 @@ public final class NewVm {
         if (model != null) {
             clone(model, fields, disks);
         }
+        Iterator<String> ids = fields.texts("diskIds").iterator();
         for (Fields disk : fields.objects("disks")) {
-            disks.add(disk(freeId(disks), disk));
+            disks.add(disk(ids.hasNext() ? askedId(ids.next(), disks) : freeId(disks), disk));
         }
         List<Nic> nics = nics(fields, model);
         @Nullable Fields cloudInit = fields.object("cloudInit");
@@ -313,10 +318,10 @@ public final class NewVm {
         NewFirmware firmware = new NewFirmware(state, fields, original, template);
         if (firmware.volume(id, name, hardware, disks) instanceof Volume volume) {
             disks.add(volume.asFirmware());
-            if (volume.source() == null) {
-                made.put(volume, Map.of());
-            } else {
+            if (volume.source() != null) {
                 copies.add(atSnapshot(volume));
+            } else if (!firmware.isTaken()) {
+                made.put(volume, Map.of());
             }
         }
         Vm sized = inherited
@@ -331,11 +336,15 @@ public final class NewVm {
                 .boot(from)
                 .hardware(hardware)
                 .limits(TuningFields.OF_REQUEST.limits(fields, inherited.limits()))
-                .slots(HardwareFields.slots(fields, nics))
+                .slots(HardwareFields.slots(fields, nics, hardware.machine()))
                 .build();
         VmSettings.checkPatience(state.cluster().settings(), inherited.ha(), result.ha());
         Vm placed = template == null ? result : template.placed(result);
-        return HardwareFields.withKnownBootDisks(placed, inherited.hardware().bootDisks());
+        return HardwareFields.withKnownDisks(
+                placed,
+                template == null
+                        ? inherited.hardware()
+                        : template.hardware().withBootDisks(inherited.hardware().bootDisks()));
     }
 
     /** Windows finds its answer file in the drive. */
@@ -365,6 +374,13 @@ public final class NewVm {
                 asked.timeZone().isEmpty()
                         ? hardware
                         : hardware.withDevices(hardware.devices().withTimeZone(asked.timeZone())));
+    }
+
+    private static String askedId(String asked, List<Disk> disks) {
+        if (!asked.matches(DISK_ID) || disks.stream().anyMatch(disk -> disk.id().equals(asked))) {
+            throw ProblemException.about("diskIds", ProblemText.FIELD_VALUE, "diskIds", asked, freeId(disks) + ", …");
+        }
+        return asked;
     }
 
     /** The disks of a clone may have any numbers. */

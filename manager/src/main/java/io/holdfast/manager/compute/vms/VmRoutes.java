@@ -216,13 +216,23 @@ public final class VmRoutes {
         Request.AddSnapshot snapshot = asked.snapshot();
         refuse(loop, snapshot == null ? state : CloneSnapshots.after(state, snapshot), asked);
         List<String> volumes = asked.vm().guestDisks().stream()
-                .map(disk -> Stream.concat(asked.made().keySet().stream(), asked.copies().stream())
-                        .filter(volume -> volume.is(disk))
-                        .map(Volume::name)
-                        .findFirst()
-                        .orElse(disk.volume()))
+                .map(disk -> volumeName(asked, disk))
                 .toList();
-        Answers.json(context, new Api.PreviewVmAnswer().name(asked.vm().name()).volumes(volumes));
+        String firmware = asked.vm().firmwareDisk() instanceof Disk disk ? volumeName(asked, disk) : null;
+        Answers.json(
+                context,
+                new Api.PreviewVmAnswer()
+                        .name(asked.vm().name())
+                        .volumes(volumes)
+                        .firmwareVolume(firmware));
+    }
+
+    private static String volumeName(NewVm asked, Disk disk) {
+        return Stream.concat(asked.made().keySet().stream(), asked.copies().stream())
+                .filter(volume -> volume.is(disk))
+                .map(Volume::name)
+                .findFirst()
+                .orElse(disk.volume());
     }
 
     /** Before anything is made: bad input changes nothing. */
@@ -290,9 +300,8 @@ public final class VmRoutes {
         Fields hardware = fields.object("hardware");
         return hardware == null
                 ? next
-                : HardwareFields.withKnownBootDisks(
-                        next.withHardware(HardwareFields.changed(hardware, next.hardware(), state)),
-                        next.hardware().bootDisks());
+                : HardwareFields.withKnownDisks(
+                        next.withHardware(HardwareFields.changed(hardware, next.hardware(), state)), next.hardware());
     }
 
     private void remove(Context context) {

@@ -314,8 +314,11 @@ public final class AgentCommands {
     /** The devices as agents know them. */
     public static GuestDevices devices(io.holdfast.core.inventory.Hardware hardware) {
         NicModel model = hardware.devices().nicModel();
-        return GuestDevices.newBuilder()
-                .setDiskBus(GuestDevices.DiskBus.valueOf(
+        GuestDevices.Builder devices = GuestDevices.newBuilder();
+        hardware.devices()
+                .diskBuses()
+                .forEach((disk, bus) -> devices.putDiskBuses(disk, GuestDevices.DiskBus.valueOf(bus.name())));
+        return devices.setDiskBus(GuestDevices.DiskBus.valueOf(
                         hardware.devices().diskBus().name()))
                 .setIntelNic(model != NicModel.VIRTIO)
                 .setNicModel(
@@ -323,6 +326,7 @@ public final class AgentCommands {
                             case VIRTIO, E1000E -> "";
                             case E1000 -> "e1000";
                             case RTL8139 -> "rtl8139";
+                            case VMXNET3 -> "vmxnet3";
                         })
                 .setWindows(hardware.devices().windows())
                 .setSecureBoot2023(hardware.devices().secureBoot2023())

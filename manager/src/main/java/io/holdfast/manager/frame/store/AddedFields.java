@@ -115,6 +115,7 @@ final class AddedFields {
             Field.of(GuestDevices.class, "secureBoot2023", "false"),
             Field.of(GuestDevices.class, "passthrough", "[]"),
             Field.of(GuestDevices.class, "timeZone", "\"\""),
+            Field.of(GuestDevices.class, "diskBuses", "{}"),
             Field.of(Vm.class, "generation", "0"),
             Field.of(Vm.class, "loans", "[]"),
             Field.of(Host.class, "deviceLabels", "[]"),

@@ -1,79 +1,95 @@
 package io.holdfast.manager.interchange.appliances;
 
 import io.holdfast.api.Api;
-import io.holdfast.core.inventory.Slots;
+import io.holdfast.core.inventory.GuestDevices.DiskBus;
+import io.holdfast.core.inventory.Slot;
+import io.holdfast.manager.frame.problem.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The chipset, buses and adapters that a guest of KVM had. It keeps them where Holdfast has the same. A VM here has one
- * bus for all disks and one model for all adapters, so its boot disk and its first adapter decide.
+ * model for all adapters, so its first adapter decides.
  */
 final class KvmDevices {
     static final String VIRTIO_BLK = "virtio-blk";
     static final String VIRTIO_SCSI = "virtio-scsi";
-    static final String SATA = "sata";
-    static final String IDE = "ide";
     static final String VIRTIO = "virtio";
     static final String E1000E = "e1000e";
 
-    private static final Set<String> KEPT_MODELS = Set.of(VIRTIO, E1000E, "e1000", "rtl8139");
-
-    /** The adapter sat where none can sit here. */
-    private static final int NO_SLOT = 0;
+    private static final Set<String> KEPT_MODELS = Set.of(VIRTIO, E1000E, "e1000", "rtl8139", "vmxnet3");
 
     private static final int FIRST_PC_SLOT = 3;
     private static final int LAST_SLOT = 31;
 
-    private record Adapter(String model, int slot) {}
+    /** @param dmi if it sits behind a bridge of Q35, that is a PCI bridge behind a DMI bridge */
+    record Address(int bus, int slot, boolean dmi) {}
 
     private final Machine machine;
     private final boolean q35;
     private final List<String> buses = new ArrayList<>();
-    private final List<Adapter> adapters = new ArrayList<>();
+    private final List<String> models = new ArrayList<>();
+    private final List<Address> addresses = new ArrayList<>();
 
     KvmDevices(Machine machine, boolean q35) {
         this.machine = machine;
         this.q35 = q35;
     }
 
-    /** @param bus of the disk that the machine has got last: one of the constants, or the platform's own word */
+    boolean isQ35() {
+        return q35;
+    }
+
+    /** @param bus of the disk that the machine has got last: its word here, or else the platform's own */
     void addBus(String bus) {
-        buses.add(bus);
+        // Q35 has no IDE. Its platforms put such a disk on the chipset's SATA controller.
+        buses.add(q35 && bus.equals("ide") ? "sata" : bus);
     }
 
-    /**
-     * Of the machine's next card, with its PCI address. It can keep a slot of a PC's first bus, or a root port of Q35.
-     */
-    void addAdapter(String model, int bus, int slot) {
-        int place = q35 ? bus : slot;
-        boolean keeps = (q35 ? slot : bus) == 0 && place >= (q35 ? 1 : FIRST_PC_SLOT) && place <= LAST_SLOT;
-        adapters.add(new Adapter(model, keeps ? place : NO_SLOT));
+    /** Of the machine's next card, with the PCI address that its guest saw. */
+    void addAdapter(String model, Address address) {
+        models.add(model);
+        addresses.add(address);
     }
 
-    /**
-     * Linux counts vda, vdb apart from sda, sdb. So a disk that changes from one row to the other goes behind those
-     * that are there already, or it would take one of their names.
-     */
-    void keepDiskNames() {
+    /** Disks are numbered through all buses, so those of a bus with few numbers go first. */
+    void orderDisks() {
         List<String> before = List.copyOf(buses);
-        boolean block = busOfBoot().equals(VIRTIO_BLK);
         List<Integer> order = IntStream.range(0, before.size())
                 .boxed()
-                .sorted(Comparator.comparing(position -> before.get(position).equals(VIRTIO_BLK) != block))
+                .sorted(Comparator.comparingInt(
+                        position -> nearest(before.get(position)).units()))
                 .toList();
+        if (machine.bootOrder.isEmpty() && order.getFirst() != 0) {
+            machine.bootOrder.add(0);
+        }
         buses.clear();
         order.forEach(position -> buses.add(before.get(position)));
         machine.reorderDisks(order);
     }
 
+    /** Both of these chips of LSI have one driver. */
+    private static DiskBus nearest(String bus) {
+        return Stream.of(DiskBus.values())
+                .filter(each -> Texts.code(each).equals(bus))
+                .findFirst()
+                .orElse(bus.equals("lsi53c810") ? DiskBus.LSI : DiskBus.SATA);
+    }
+
     /** ARM64 has only virtio here. */
     void applyToArm(Api.NewHardware hardware) {
-        hardware.diskBus(diskBus(false, VIRTIO_SCSI)).nicModel(nicModel(Set.of(VIRTIO), VIRTIO));
-        if (!adapters.isEmpty()) {
+        applyBuses(
+                hardware,
+                Stream.of(DiskBus.values()).filter(DiskBus::isEmulated).toList(),
+                DiskBus.VIRTIO_SCSI);
+        hardware.nicModel(nicModel(Set.of(VIRTIO), VIRTIO));
+        if (!models.isEmpty()) {
             machine.note(ApplianceText.NEW_SLOTS);
         }
     }
@@ -87,53 +103,96 @@ final class KvmDevices {
             machine.note(ApplianceText.NO_SECURE_BOOT);
         }
         boolean pc = !q35 && !newChipset;
-        hardware.machine(pc ? "pc" : "q35").diskBus(diskBus(pc, SATA)).nicModel(nicModel(KEPT_MODELS, E1000E));
-        List<Api.NewVm.SlotsItem> slots = new ArrayList<>();
-        for (int position = 0; position < adapters.size(); position++) {
-            if (!newChipset && adapters.get(position).slot() != NO_SLOT) {
-                slots.add(new Api.NewVm.SlotsItem()
-                        .device("nic" + position)
-                        .pci(adapters.get(position).slot()));
-            }
+        List<DiskBus> barred = new ArrayList<>(pc ? List.of() : List.of(DiskBus.IDE));
+        if (!machine.firmware.equals(Machine.BIOS) && busOfBoot().isEmulatedScsi()) {
+            barred.add(busOfBoot());
         }
-        if (slots.size() < adapters.size()) {
+        applyBuses(hardware, barred, DiskBus.SATA);
+        hardware.machine(pc ? "pc" : "q35").nicModel(nicModel(KEPT_MODELS, E1000E));
+        List<Api.NewVm.SlotsItem> slots = newChipset ? List.of() : q35 ? slotsOfQ35() : slotsOfPc();
+        if (slots.stream().filter(slot -> slot.device().startsWith("nic")).count() < models.size()) {
             machine.note(ApplianceText.NEW_SLOTS);
+        }
+        if (machine.windows && slots.stream().anyMatch(Api.NewVm.SlotsItem::bridged)) {
+            machine.note(ApplianceText.NEW_BRIDGE);
         }
         machine.settings.slots(slots.isEmpty() ? null : slots);
     }
 
-    private String busOfBoot() {
-        return buses.get(machine.bootOrder.isEmpty() ? 0 : machine.bootOrder.getFirst());
+    private static Api.NewVm.SlotsItem slot(String device, int pci) {
+        return new Api.NewVm.SlotsItem().device(device).pci(pci);
     }
 
-    /** @param substitute for a bus that the VM can't have */
-    private String diskBus(boolean hasIde, String substitute) {
-        if (buses.isEmpty()) {
-            return VIRTIO_SCSI;
-        }
-        String ofBoot = busOfBoot();
-        boolean kept = ofBoot.equals(VIRTIO_BLK) || ofBoot.equals(VIRTIO_SCSI) || (hasIde && ofBoot.equals(IDE));
-        String bus = kept ? ofBoot : substitute;
-        for (int position = 0; position < buses.size(); position++) {
-            String own = bus.equals(IDE) && position >= Slots.IDE_DISKS ? SATA : bus;
-            if (!buses.get(position).equals(own)) {
-                machine.note(
-                        ApplianceText.OTHER_BUS, machine.disks().get(position).file(), buses.get(position), own);
+    /** An adapter keeps a slot of the first bus. */
+    private List<Api.NewVm.SlotsItem> slotsOfPc() {
+        List<Api.NewVm.SlotsItem> slots = new ArrayList<>();
+        for (int position = 0; position < addresses.size(); position++) {
+            Address address = addresses.get(position);
+            if (address.bus() == 0 && address.slot() >= FIRST_PC_SLOT && address.slot() <= LAST_SLOT) {
+                slots.add(slot("nic" + position, address.slot()));
             }
         }
-        return bus;
+        return slots;
+    }
+
+    /** An adapter keeps a root port, or a slot behind one bridge. That takes a port, and the numbers of two buses. */
+    private List<Api.NewVm.SlotsItem> slotsOfQ35() {
+        List<Api.NewVm.SlotsItem> slots = new ArrayList<>();
+        int behindBridge = Integer.MAX_VALUE;
+        for (Address address : addresses) {
+            if (slots.isEmpty() && address.slot() > 0 && address.bus() > 1 && address.bus() <= LAST_SLOT) {
+                behindBridge = address.bus();
+                slots.add(slot(address.dmi() ? Slot.DMI_BRIDGE : "bridge1", behindBridge - 1));
+            }
+        }
+        for (int position = 0; position < addresses.size(); position++) {
+            int bus = addresses.get(position).bus();
+            int slot = addresses.get(position).slot();
+            if (bus == behindBridge && slot > 0 && slot <= LAST_SLOT) {
+                slots.add(slot("nic" + position, slot).bridged(true));
+            } else if (slot == 0 && bus > 0 && bus <= LAST_SLOT && (bus < behindBridge - 1 || bus > behindBridge)) {
+                slots.add(slot("nic" + position, bus > behindBridge ? bus - 1 : bus));
+            }
+        }
+        return slots;
+    }
+
+    private DiskBus busOfBoot() {
+        return buses.isEmpty()
+                ? DiskBus.VIRTIO_SCSI
+                : nearest(buses.get(machine.bootOrder.isEmpty() ? 0 : machine.bootOrder.getFirst()));
+    }
+
+    /** @param substitute for the barred buses */
+    private void applyBuses(Api.NewHardware hardware, List<DiskBus> barred, DiskBus substitute) {
+        DiskBus usual = barred.contains(busOfBoot()) ? substitute : busOfBoot();
+        Map<String, String> others = new TreeMap<>();
+        for (int position = 0; position < buses.size(); position++) {
+            Api.ApplianceDisk disk = machine.disks().get(position);
+            DiskBus wanted = nearest(buses.get(position));
+            DiskBus own = (barred.contains(wanted) ? substitute : wanted).taking(position, disk.readOnly());
+            if (own != usual) {
+                others.put("disk" + position, Texts.code(own));
+            }
+            if (!Texts.code(own).equals(buses.get(position))) {
+                machine.note(ApplianceText.OTHER_BUS, disk.file(), buses.get(position), Texts.code(own));
+            }
+        }
+        if (!buses.isEmpty()) {
+            machine.note(ApplianceText.NEW_SERIALS);
+        }
+        if (usual == DiskBus.LSI || others.containsValue(Texts.code(DiskBus.LSI))) {
+            machine.note(ApplianceText.LSI);
+        }
+        hardware.diskBus(Texts.code(usual)).diskBuses(others.isEmpty() ? null : others);
     }
 
     private String nicModel(Set<String> available, String substitute) {
-        String first = adapters.isEmpty() ? VIRTIO : adapters.getFirst().model();
+        String first = models.isEmpty() ? VIRTIO : models.getFirst();
         String model = available.contains(first) ? first : substitute;
-        for (int position = 0; position < adapters.size(); position++) {
-            if (!adapters.get(position).model().equals(model)) {
-                machine.note(
-                        ApplianceText.OTHER_MODEL,
-                        position + 1,
-                        adapters.get(position).model(),
-                        model);
+        for (int position = 0; position < models.size(); position++) {
+            if (!models.get(position).equals(model)) {
+                machine.note(ApplianceText.OTHER_MODEL, position + 1, models.get(position), model);
             }
         }
         return model;

@@ -28,6 +28,7 @@ final class Libvirt {
     private final Disks disks;
     private final Node domain;
     private final Node devices;
+    private final LibvirtControllers controllers;
     private final Machine machine;
     private final ForeignSettings settings;
 
@@ -44,6 +45,7 @@ final class Libvirt {
             throw ApplianceText.NO_VM.refusal(file);
         }
         devices = domain.child("devices").orElseThrow(() -> ApplianceText.NO_VM.refusal(file));
+        controllers = new LibvirtControllers(devices);
         machine = new Machine(domain.text("name").isEmpty() ? Appliance.stem(file) : domain.text("name"));
         settings = new ForeignSettings(machine);
     }
@@ -259,9 +261,7 @@ final class Libvirt {
                 drive.child("shareable").isPresent(),
                 drive.child("transient").isPresent() ? "nonpersistent" : "");
         kvm.addBus(bus(drive));
-        if (drive.child("readonly").isPresent()) {
-            machine.note(ApplianceText.WRITABLE, disk.file());
-        }
+        disk.readOnly(drive.child("readonly").isPresent() ? true : null);
         if (!drive.attribute("blockio", "logical_block_size").matches("|512")) {
             throw ApplianceText.LARGE_SECTORS.refusal(disk.file());
         }
@@ -300,17 +300,11 @@ final class Libvirt {
 
     private String bus(Node drive) {
         String bus = namedBus(drive);
-        String index =
-                drive.attribute("address", "controller").isEmpty() ? "0" : drive.attribute("address", "controller");
-        boolean virtioController = devices.all("controller").stream()
-                .filter(each -> each.attribute("type").equals("scsi")
-                        && each.attribute("model").startsWith("virtio"))
-                .anyMatch(each -> each.attribute("index").isEmpty()
-                        || each.attribute("index").equals(index));
-        if (bus.equals("scsi") && virtioController) {
-            return KvmDevices.VIRTIO_SCSI;
-        }
-        return bus.equals("virtio") ? KvmDevices.VIRTIO_BLK : bus;
+        return switch (bus) {
+            case "scsi" -> controllers.scsiBusOf(drive);
+            case "virtio" -> KvmDevices.VIRTIO_BLK;
+            default -> bus;
+        };
     }
 
     private Optional<Long> bootPosition(Node device) {
@@ -340,15 +334,9 @@ final class Libvirt {
                 !card.attribute("link", "state").equals("down")));
         kvm.addAdapter(
                 model.isEmpty() ? "rtl8139" : model.startsWith("virtio") ? KvmDevices.VIRTIO : model,
-                address(card, "bus"),
-                address(card, "function") == 0 ? address(card, "slot") : -1);
+                controllers.addressOf(card));
         bootPosition(card).ifPresent(order -> bootDevices.put(order, "network"));
         offerRest("interface", card, "source|mac|model|link|vlan|address|alias|target|boot");
-    }
-
-    private static int address(Node device, String part) {
-        String number = device.attribute("address", part);
-        return number.matches("0x\\p{XDigit}{1,4}|[1-9]\\d{0,3}") ? Integer.decode(number) : 0;
     }
 
     private void offerRest(String device, Node element, String read) {

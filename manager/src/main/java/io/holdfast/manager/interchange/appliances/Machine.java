@@ -57,6 +57,12 @@ final class Machine {
     boolean tpm;
     private boolean arm;
 
+    /** Its UEFI variables, as a firmware volume. Null: they stay behind. */
+    Api.@Nullable ApplianceDisk firmwareState;
+
+    /** That volume holds the keys of its TPM too. */
+    boolean keepsTpm;
+
     /** What a guest of KVM had. Null: it comes from another hypervisor. */
     @Nullable
     KvmDevices kvm;
@@ -269,11 +275,11 @@ final class Machine {
             note(ApplianceText.ARM64);
         }
         boolean uefi = !firmware.equals(BIOS);
-        if (uefi) {
+        if (uefi && firmwareState == null) {
             note(ApplianceText.UEFI_ENTRIES);
         }
         if (tpm) {
-            note(uefi ? ApplianceText.NEW_TPM : ApplianceText.NO_TPM);
+            note(!uefi ? ApplianceText.NO_TPM : keepsTpm ? ApplianceText.SAME_TPM : ApplianceText.NEW_TPM);
         }
         if (!leftOut.isEmpty()) {
             note(ApplianceText.DEVICES, String.join(", ", leftOut));
@@ -284,7 +290,7 @@ final class Machine {
         }
         if (disks.size() > 1) {
             if (kvm != null) {
-                kvm.keepDiskNames();
+                kvm.orderDisks();
             }
             hardware.bootDisks(bootDisks());
         }
@@ -311,6 +317,7 @@ final class Machine {
                 .cards(nics)
                 .disconnectedCards(disconnected)
                 .disks(disks)
+                .firmware(uefi ? firmwareState : null)
                 .notes(notes)
                 .settings(settings)
                 .refusal(refusal);

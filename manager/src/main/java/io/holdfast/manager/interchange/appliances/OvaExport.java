@@ -3,6 +3,7 @@ package io.holdfast.manager.interchange.appliances;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
@@ -17,6 +18,7 @@ import io.holdfast.manager.frame.link.AgentCommands;
 import io.holdfast.manager.storage.volumes.HostStream;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.agent.FirmwareSource;
 import io.holdfast.protocol.agent.SendVmdk;
 import io.javalin.http.Context;
 import java.io.ByteArrayInputStream;
@@ -37,6 +39,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,7 @@ public final class OvaExport {
     private final ClusterLoop loop;
     private final Vm vm;
     private final List<Disk> disks;
+    private final boolean withTpm;
     /** What has not been sent of the descriptor. */
     private final InputStream firstMember;
 
@@ -74,14 +78,16 @@ public final class OvaExport {
         disks = vm.guestDisks().stream()
                 .filter(disk -> !disk.id().equals(NewVm.SEED))
                 .toList();
-        if (!Boolean.TRUE.equals(Page.flag(context, "decrypt"))
-                && disks.stream().anyMatch(disk -> !disk.keyId().isEmpty())) {
+        withTpm = !Boolean.TRUE.equals(Page.flag(context, "withoutTpm"));
+        List<Disk> read = Stream.concat(disks.stream(), Stream.ofNullable(vm.firmwareDisk()))
+                .toList();
+        if (!Boolean.TRUE.equals(Page.flag(context, "decrypt")) && read.stream().anyMatch(Disk::encrypted)) {
             throw ExportText.EXPORT_ENCRYPTED.refusal(vm.name());
         }
-        disks.forEach(disk -> frame.keys().require(disk.keyId()));
+        read.forEach(disk -> frame.keys().require(disk.keyId()));
 
         Vm next = vm.atNextStart();
-        byte[] descriptor = OvfWriter.descriptor(next, disks, OwnSettings.write(loop.state(), next, disks));
+        byte[] descriptor = OvfWriter.descriptor(next, disks, OwnSettings.write(loop.state(), next, disks, withTpm));
         digest = MessageDigest.getInstance("SHA-256");
         firstMember = new ByteArrayInputStream(member(vm.name() + ".ovf", descriptor));
     }
@@ -115,7 +121,13 @@ public final class OvaExport {
     private void send() throws IOException, InterruptedException {
         List<Source> sources = new ArrayList<>();
         try {
-            disks.forEach(disk -> sources.add(measure(disk)));
+            disks.forEach(disk -> sources.add(measure(
+                    OvfWriter.file(vm, disk),
+                    disk.datastore(),
+                    SendVmdk.newBuilder().setDisk(AgentCommands.disk(disk)))));
+            if (vm.atNextStart().hardware().firmware().uefi()) {
+                sources.add(measureFirmware());
+            }
             List<SendVmdk.Builder> commands = new ArrayList<>();
             for (Source source : sources) {
                 commands.add(source.asked().toBuilder().setLengthBytes(awaitLength(source)));
@@ -140,17 +152,26 @@ public final class OvaExport {
         tar().finish();
     }
 
+    /** A VM of an older version has no firmware volume, and keeps the same beside its first disk. */
+    private Source measureFirmware() {
+        FirmwareSource.Builder source = FirmwareSource.newBuilder().setNewTpm(!withTpm);
+        Disk volume = vm.firmwareDisk();
+        return measure(
+                OvfWriter.firmwareFile(vm),
+                (volume == null ? vm.disks().getFirst() : volume).datastore(),
+                SendVmdk.newBuilder()
+                        .setFirmware(
+                                volume == null ? source.setVmId(vm.id().value()) : source.setVolume(volume.volume())));
+    }
+
     /** Returns at once, so the disks are measured side by side. */
-    private Source measure(Disk disk) {
+    private Source measure(String file, DatastoreId place, SendVmdk.Builder content) {
         State state = loop.state();
-        Datastore datastore = Objects.requireNonNull(state.datastores().get(disk.datastore()));
-        String file = OvfWriter.file(vm, disk);
+        Datastore datastore = Objects.requireNonNull(state.datastores().get(place));
         HostStream stream = new HostStream(file, this::requireUnchanged);
         Host host = stream.host(state, datastore);
-        SendVmdk asked = SendVmdk.newBuilder()
-                .setDatastore(AgentCommands.datastore(datastore))
-                .setDisk(AgentCommands.disk(disk))
-                .build();
+        SendVmdk asked =
+                content.setDatastore(AgentCommands.datastore(datastore)).build();
         FutureTask<CommandResult> measured = new FutureTask<>(() -> stream.prepare(
                 frame.sessions(), state, host, Command.newBuilder().setMeasureVmdk(asked)));
         frame.workers().once("export", measured::run);

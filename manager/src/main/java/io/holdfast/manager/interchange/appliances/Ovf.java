@@ -200,9 +200,8 @@ final class Ovf {
         drives.sort(byAddress(controller, List.copyOf(drives)));
         for (Item drive : drives) {
             machine.add(disk(drive), shared(drive, controller.apply(drive)), drive.text("backing.diskMode"));
-            if (isTrue(drive.text("IsReadOnly"))) {
-                machine.note(ApplianceText.WRITABLE, machine.disks().getLast().file());
-            }
+            Api.ApplianceDisk added = machine.disks().getLast();
+            added.readOnly(isTrue(drive.text("IsReadOnly")) && !added.file().isEmpty() ? true : null);
         }
         machine.bootOrder.addAll(bootOrder(system, drives));
         machine.mixedBuses =
@@ -228,7 +227,7 @@ final class Ovf {
         }
         Xen.readOvf(machine, system, settings);
         VirtualBox.read(machine, system);
-        OwnSettings.read(file, machine, system, settings);
+        OwnSettings.read(file, machine, system, settings, disks);
         OvfSettings.note(
                 settings,
                 envelope,

@@ -40,6 +40,11 @@ final class OvfWriter {
         return vm.name() + "-" + disk.id() + ".vmdk";
     }
 
+    /** The same for its UEFI variables and TPM state. It is a VMDK, but no other platform is to take it for a disk. */
+    static String firmwareFile(Vm vm) {
+        return vm.name() + ".firmware";
+    }
+
     /** @param ownSettings what {@link OwnSettings} has written */
     static byte[] descriptor(Vm vm, List<Disk> disks, String ownSettings) {
         return new OvfWriter(vm).envelope(disks, ownSettings).toFile().getBytes(StandardCharsets.UTF_8);
@@ -47,6 +52,9 @@ final class OvfWriter {
 
     private Element envelope(List<Disk> disks, String ownSettings) {
         describeHardware(disks);
+        if (vm.hardware().firmware().uefi()) {
+            files.add(Element.of("File").set("ovf:id", "firmware").set("ovf:href", firmwareFile(vm)));
+        }
         Element networks = section("NetworkSection", "Networks");
         vm.nics().stream()
                 .map(Nic::network)

@@ -59,7 +59,9 @@ final class Ovirt {
         }
         for (Item card : cards) {
             String model = card.text("ResourceSubType");
-            kvm.addAdapter(MODELS.getOrDefault(model, "type " + model), part(card, "bus"), part(card, "slot"));
+            kvm.addAdapter(
+                    MODELS.getOrDefault(model, "type " + model),
+                    new KvmDevices.Address(part(card, "bus"), part(card, "slot"), false));
         }
         machine.describe(system.text("Description") + "\n" + system.text("Comment"), List.of());
         // Only the clock of Windows goes by it.

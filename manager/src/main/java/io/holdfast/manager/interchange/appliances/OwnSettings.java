@@ -12,6 +12,7 @@ import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.compute.vmdefinition.Belonging;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
+import io.holdfast.manager.compute.vms.NewVm;
 import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.problem.Texts;
 import io.holdfast.manager.frame.problem.Words;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,7 +40,7 @@ final class OwnSettings {
      * Anybody can write such a section. So it names nothing of this cluster, such as a VM to copy or a host's device.
      */
     private static final Set<String> FIELDS = Stream.concat(
-                    Stream.of("name", "folder", "slots"), VmDefinition.exportedSettingNames().stream())
+                    Stream.of("name", "folder", "slots", "diskIds"), VmDefinition.exportedSettingNames().stream())
             .collect(Collectors.toUnmodifiableSet());
 
     private static final Set<String> HARDWARE_FIELDS = Set.of(
@@ -51,17 +53,33 @@ final class OwnSettings {
             "bootOrder",
             "bootDisks",
             "diskBus",
+            "diskBuses",
+            "secureBoot2023",
             "nicModel",
             "windows",
             "timeZone");
 
     private OwnSettings() {}
 
-    /** @param disks those that are exported, which come back as disk0, disk1 and so on */
-    static String write(State state, Vm vm, List<Disk> disks) {
+    /**
+     * @param disks those that are exported
+     * @param withTpm the file with its UEFI variables holds the keys of its TPM too
+     */
+    static String write(State state, Vm vm, List<Disk> disks, boolean withTpm) {
+        // A guest sees the id of a disk as its serial number.
+        boolean keepsIds = disks.stream().allMatch(disk -> disk.id().matches(NewVm.DISK_ID));
+        List<String> ids = IntStream.range(0, disks.size())
+                .mapToObj(at -> keepsIds ? disks.get(at).id() : "disk" + at)
+                .toList();
         Map<String, String> positions = new HashMap<>();
         IntStream.range(0, disks.size())
-                .forEach(at -> positions.put(disks.get(at).id(), "disk" + at));
+                .forEach(at -> positions.put(disks.get(at).id(), ids.get(at)));
+        Map<String, String> buses = new TreeMap<>();
+        vm.hardware().devices().diskBuses().forEach((disk, bus) -> {
+            if (positions.containsKey(disk)) {
+                buses.put(positions.get(disk), Texts.code(bus));
+            }
+        });
         IntStream.range(0, vm.nics().size())
                 .forEach(at -> positions.put(vm.nics().get(at).mac(), "nic" + at));
 
@@ -73,9 +91,11 @@ final class OwnSettings {
                         vm.folder().isEmpty() || !rights.seesFolderOf(state, vm)
                                 ? ""
                                 : rights.folders().get().path(vm.folder()))
+                .diskIds(ids)
                 .slots(slots(vm, positions));
         all.retain(FIELDS);
         Api.Hardware hardware = VmView.hardware(state, vm.hardware())
+                .diskBuses(buses.isEmpty() ? null : buses)
                 .bootDisks(vm.hardware().bootDisks().stream()
                         .map(positions::get)
                         .filter(Objects::nonNull)
@@ -88,6 +108,9 @@ final class OwnSettings {
         IntStream.range(0, disks.size())
                 .filter(at -> disks.get(at).readOnly())
                 .forEach(at -> all.withArray("readOnly").add(at));
+        if (vm.hardware().firmware().uefi()) {
+            all.put("firmwareFile", OvfWriter.firmwareFile(vm)).put("withTpm", withTpm);
+        }
         return all.put("encrypted", vm.encrypted())
                 .put("ownKernel", !vm.boot().kernel().isEmpty())
                 .toString();
@@ -96,17 +119,18 @@ final class OwnSettings {
     private static List<Api.NewVm.SlotsItem> slots(Vm vm, Map<String, String> positions) {
         return Slots.of(vm).all().stream()
                 .filter(slot -> positions.containsKey(slot.device())
-                        || slot.device().matches("scsi|usb|serial|balloon|(sata|bridge)\\d+"))
+                        || slot.device().matches("scsi|lsi|megasas|pvscsi|usb|serial|balloon|dmi|(sata|bridge)\\d+"))
                 .map(slot -> new Api.NewVm.SlotsItem()
                         .device(positions.getOrDefault(slot.device(), slot.device()))
-                        .pci(slot.pci())
+                        .pci(slot.pci() % Slot.BRIDGED)
+                        .bridged(slot.pci() > Slot.BRIDGED ? true : null)
                         .unit(slot.unit() == Slot.NO_UNIT ? null : (Integer) slot.unit())
                         .scsi(slot.scsi() ? true : null))
                 .toList();
     }
 
     /** Does nothing if the descriptor has no such section. */
-    static void read(String file, Machine machine, Node system, ForeignSettings foreign) {
+    static void read(String file, Machine machine, Node system, ForeignSettings foreign, Disks disks) {
         if (!(system.child(SECTION).orElse(null) instanceof Node section)) {
             return;
         }
@@ -121,8 +145,8 @@ final class OwnSettings {
         }
         machine.keepsDisconnected = true;
         machine.tpm = all.at("/hardware/tpm").asBoolean();
-        machine.settings.setAll(
-                new Api.NewVm(known(all, FIELDS, "hardware|behind|readOnly|encrypted|ownKernel", foreign)));
+        machine.settings.setAll(new Api.NewVm(
+                known(all, FIELDS, "hardware|behind|readOnly|encrypted|ownKernel|firmwareFile|withTpm", foreign)));
         machine.hardwareSettings.setAll(new Api.NewHardware(known(all.path("hardware"), HARDWARE_FIELDS, "", foreign)));
         for (Belonging kind : Belonging.values()) {
             if (all.path("behind").valueStream().anyMatch(name -> name.asText().equals(kind.name()))) {
@@ -130,7 +154,16 @@ final class OwnSettings {
                         .text());
             }
         }
-        all.path("readOnly").forEach(position -> machine.note(ApplianceText.WRITABLE, "disk" + position.asInt()));
+        all.path("readOnly")
+                .valueStream()
+                .map(JsonNode::asInt)
+                .filter(position -> position >= 0 && position < machine.disks().size())
+                .forEach(position -> machine.disks().get(position).readOnly(true));
+        if (all.path("firmwareFile").textValue() instanceof String name) {
+            machine.firmwareState = disks.inFile(name, 0);
+            machine.keepsTpm = all.path("withTpm").asBoolean();
+        }
+        machine.note(ApplianceText.BIOS_UUID);
         if (all.path("encrypted").asBoolean()) {
             machine.note(ApplianceText.WAS_ENCRYPTED);
         }

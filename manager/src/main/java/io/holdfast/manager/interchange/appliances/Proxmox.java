@@ -39,10 +39,17 @@ final class Proxmox {
     /** The order in which Proxmox offers disks for the boot, if the file names none. */
     private static final List<String> BUSES = List.of("ide", "scsi", "virtio", "sata");
 
-    /** On a PC, Proxmox puts its first six adapters into these slots. Linux calls them ens18 to ens23. */
+    /** Proxmox puts its first six adapters into these slots. Linux calls the first one ens18, or enp6s18 on Q35. */
     private static final int FIRST_CARD_SLOT = 18;
 
     private static final int CARDS_ON_FIRST_BUS = 6;
+    private static final int NO_SLOT = -1;
+
+    /** It lies behind four root ports and a DMI bridge. */
+    private static final int FIRST_BUS_OF_Q35 = 6;
+
+    /** It has these root ports in any case, and one more for each further PCI Express device of its host. */
+    private static final int USUAL_PORTS = 4;
 
     private final String file;
     private final Disks disks;
@@ -234,9 +241,7 @@ final class Proxmox {
             machine.add(disk, false, isOn(options.get("snapshot")) ? "nonpersistent" : "");
             drives.add(key);
             kvm.addBus(bus(key));
-            if (isOn(options.get("ro"))) {
-                machine.note(ApplianceText.WRITABLE, disk.file());
-            }
+            disk.readOnly(isOn(options.get("ro")) ? true : null);
             offerRest(
                     key,
                     options,
@@ -344,8 +349,17 @@ final class Proxmox {
                 options.getOrDefault("bridge", "user") + (options.containsKey("tag") ? "." + options.get("tag") : "");
         String mac = options.getOrDefault(model, options.getOrDefault("macaddr", ""));
         machine.cards.add(new Machine.Card(network, mac, !isOn(options.get("link_down"))));
-        kvm.addAdapter(model, position(key) / CARDS_ON_FIRST_BUS, FIRST_CARD_SLOT + position(key));
+        int bus = kvm.isQ35() ? FIRST_BUS_OF_Q35 + furtherPorts() : 0;
+        int slot = position(key) < CARDS_ON_FIRST_BUS ? FIRST_CARD_SLOT + position(key) : NO_SLOT;
+        kvm.addAdapter(model, new KvmDevices.Address(bus, slot, true));
         offerRest(key, options, Pattern.quote(model) + "|model|macaddr|bridge|tag|link_down");
+    }
+
+    private int furtherPorts() {
+        return (int) values.keySet().stream()
+                .filter(key -> key.matches("hostpci\\d{1,2}") && position(key) >= USUAL_PORTS)
+                .filter(key -> values.getOrDefault(key, "").contains("pcie=1"))
+                .count();
     }
 
     /** Older files have letters for the kinds of devices, and name one disk. */

@@ -152,9 +152,7 @@ final class Xva {
                 Disks.inArchive(name, file, UploadForm.XVA, member),
                 isTrue(disk, "sharable"),
                 text(disk, "on_boot").equals("reset") ? "nonpersistent" : "");
-        if (text(drive, "mode").equals("RO")) {
-            machine.note(ApplianceText.WRITABLE, machine.disks().getLast().file());
-        }
+        machine.disks().getLast().readOnly(text(drive, "mode").equals("RO") ? true : null);
     }
 
     private void noteTheRest(Map<String, Node> vm, Machine machine, ForeignSettings settings) {

@@ -21,6 +21,7 @@ import io.holdfast.protocol.agent.CopyVolume;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -131,7 +132,8 @@ public record GuestConverter(HostCalls hosts, HostSessions sessions) {
                     before.drivers(),
                     before.secureBoot2023(),
                     before.passthrough(),
-                    before.timeZone());
+                    before.timeZone(),
+                    Map.of());
             return vm.withDisks(disks).withHardware(vm.hardware().withDevices(after));
         } catch (HostSessions.Refusal refused) {
             throw VolumeText.IMPORT_NOT_CONVERTED.refusal(host.name(), vm.name(), String.valueOf(refused.getMessage()));

@@ -119,7 +119,7 @@ class OtherPlatformsTest extends CallersFolder {
                         "here: before",
                         "next start",
                         "from e1000 to virtio",
-                        "another PCI address",
+                        "their bridge",
                         "not imported: vm-102-disk-0.raw.");
 
         shell("qemu-img create -f qcow2 vm-101-disk-1.qcow2 1M");
@@ -162,8 +162,8 @@ class OtherPlatformsTest extends CallersFolder {
                 .containsExactly(
                         "format=vma&member=drive-ide0&memberBytes=1048576",
                         "format=vma&member=drive-virtio1&memberBytes=2097152");
-        assertThat(notes(vm))
-                .contains("virtio2 (local-lvm:vm-7-disk-2) is not in the backup", "from virtio-blk to ide");
+        assertThat(notes(vm)).contains("virtio2 (local-lvm:vm-7-disk-2) is not in the backup");
+        assertThat(vm.hardware().diskBuses()).isEqualTo(Map.of("disk1", "virtio-blk"));
         assertThat(vm.settings().hasNotes()).isFalse();
     }
 
@@ -191,23 +191,23 @@ class OtherPlatformsTest extends CallersFolder {
         Api.ApplianceVm vm = vm("web.xml");
 
         assertThat(summary(vm)).isEqualTo("web 3 1908 q35 uefi virtio-scsi virtio tpm");
-        assertThat(vm.disks().getLast().query())
+        assertThat(vm.disks().getFirst().query())
                 .as("whatever its guest has written")
                 .isEqualTo("format=raw");
-        assertThat(vm.disks().getFirst().pieces())
+        assertThat(vm.disks().getLast().pieces())
                 .extracting(Api.FileStretch::file)
                 .containsExactly("base.img", "web.snap1");
         assertThat(cards(vm)).containsExactly("br0.7 52:54:00:00:00:01");
         assertThat(vm.settings().json().path("slots")).hasToString("[{\"device\":\"nic0\",\"pci\":7}]");
         assertThat(notes(vm))
-                .contains("cputune", "interface.filterref", "hostdev", "from virtio-blk")
+                .contains("cputune", "interface.filterref", "hostdev")
                 .doesNotContain("beside");
         assertThat(vm.hasRefusal()).isFalse();
 
         shell("sed -i 's,<target dev=.vda./>,&<encryption/>,' web.xml");
         refused("web.xml", "beside the XML as vda.qcow2");
         shell("mv data vda.qcow2");
-        assertThat(vm("web.xml").disks().getLast().sizeBytes()).isEqualTo(1L << 30);
+        assertThat(vm("web.xml").disks().getFirst().sizeBytes()).isEqualTo(1L << 30);
 
         shell("rm base.img");
         refused("web.xml", "needs its parent /var/lib/libvirt/images/base.img");

@@ -6,8 +6,12 @@ import io.holdfast.api.Api;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Settings whose meaning shows only in the manual or the source of their platform. */
 class PlatformMeaningsTest extends CallersFolder {
@@ -44,7 +48,9 @@ class PlatformMeaningsTest extends CallersFolder {
         assertThat(pc.hardware().nicModel()).isEqualTo("e1000");
         assertThat(notes(pc)).containsOnlyOnce("from ide to sata").doesNotContain("e1000e");
 
-        assertThat(proxmox(devices, "machine: q35").hardware().diskBus()).isEqualTo("sata");
+        Api.ApplianceVm q35 = proxmox(devices, "machine: q35");
+        assertThat(q35.hardware().diskBus()).isEqualTo("sata");
+        assertThat(notes(q35)).as("its guest saw SATA there too").doesNotContain("moves from");
     }
 
     private Api.ApplianceVm domain(String settings, String devices) throws IOException {
@@ -88,14 +94,57 @@ class PlatformMeaningsTest extends CallersFolder {
     }
 
     @Test
-    void diskThatChangesItsBusDoesNotTakeTheNameOfTheBootDisk() throws IOException {
-        Api.ApplianceVm vm = proxmox("boot: order=virtio0", "ide0: s:a", "virtio0: s:b", "virtio1: s:c");
-        assertThat(files(vm)).containsExactly("b", "c", "a");
-        assertThat(vm.hardware().bootDisks()).startsWith("disk0");
-        assertThat(notes(vm)).contains("disk a moves from ide").doesNotContain("disk b moves");
+    void eachDiskKeepsItsBus() throws IOException {
+        Api.ApplianceVm vm = proxmox("boot: order=virtio0", "ide0: s:a", "scsi0: s:b", "virtio0: s:c,ro=1");
+        assertThat(vm.hardware().diskBus()).isEqualTo("virtio-blk");
+        assertThat(vm.hardware().diskBuses()).isEqualTo(Map.of("disk0", "ide", "disk1", "lsi"));
+        assertThat(vm.disks()).extracting(Api.ApplianceDisk::readOnly).containsExactly(false, false, true);
+        assertThat(notes(vm)).contains("can't migrate live", "serial numbers").doesNotContain("moves from");
 
-        assertThat(files(proxmox("boot: order=sata0", "virtio0: s:a", "sata0: s:b")))
-                .containsExactly("b", "a");
+        Api.ApplianceVm late = domain("", drive("a", "vda") + drive("b", "vdb") + drive("c", "hda"));
+        assertThat(files(late)).as("IDE has only the first numbers").containsExactly("c", "a", "b");
+        assertThat(late.hardware().bootDisks()).startsWith("disk1");
+        assertThat(late.hardware().diskBuses()).isEqualTo(Map.of("disk0", "ide"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lsi, lsi, lsilogic", "megasas, megasas, lsisas1078", "pvscsi, pvscsi, vmpvscsi", "lsi, lsi53c810, ''"})
+    void scsiControllerStaysUnlessUefiMustBootFromIt(String bus, String ofProxmox, String ofLibvirt)
+            throws IOException {
+        String controller = "<controller type='scsi' model='" + ofLibvirt + "'/>";
+        assertThat(domain("", controller + drive("a", "sda")).hardware().diskBus())
+                .isEqualTo(bus);
+        assertThat(proxmox("scsi0: s:a", "scsihw: " + ofProxmox).hardware().diskBus())
+                .isEqualTo(bus);
+        assertThat(notes(proxmox("scsi0: s:a", "scsihw: " + ofProxmox, "bios: ovmf")))
+                .contains("from " + ofProxmox + " to sata");
+    }
+
+    private static String slots(Api.ApplianceVm vm) {
+        return vm.settings().slots().stream()
+                .map(slot -> slot.device()
+                        + (slot.bridged() ? " bridged " : " ")
+                        + slot.pci().orElseThrow())
+                .collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void adaptersOfQ35KeepTheBusesThatTheirGuestCounted() throws IOException {
+        Api.ApplianceVm vm = proxmox("machine: q35", "net0: virtio,bridge=a", "net2: virtio,bridge=a");
+        assertThat(slots(vm)).isEqualTo("dmi 5, nic0 bridged 18, nic1 bridged 20");
+        assertThat(notes(vm)).doesNotContain("another PCI address");
+        assertThat(notes(proxmox("machine: q35", "net6: virtio,bridge=a"))).contains("another PCI address");
+
+        String controller =
+                "<controller type='pci' index='%d' model='%s'><address bus='%d' slot='%d' function='%d'/></controller>";
+        String card = "<interface><address bus='%d' slot='%d'/></interface>";
+        String devices = controller.formatted(1, "pcie-root-port", 0, 2, 0)
+                + controller.formatted(2, "pcie-root-port", 0, 2, 1)
+                + controller.formatted(3, "pcie-to-pci-bridge", 1, 0, 0)
+                + card.formatted(3, 1)
+                + card.formatted(2, 0);
+        assertThat(slots(domain("<os><type machine='q35'>hvm</type></os>", devices)))
+                .isEqualTo("bridge1 1, nic0 bridged 1, nic1 2");
     }
 
     @Test
@@ -131,7 +180,7 @@ class PlatformMeaningsTest extends CallersFolder {
 
         Api.ApplianceVm vm = domain(arm, drive("a", "sda") + "<interface><model type='e1000'/></interface>");
         assertThat(vm.hardware().machine()).isEqualTo("virt");
-        assertThat(notes(vm)).contains("from scsi to virtio-scsi", "from e1000 to virtio", "another PCI address");
+        assertThat(notes(vm)).contains("from lsi to virtio-scsi", "from e1000 to virtio", "another PCI address");
     }
 
     @Test
@@ -209,12 +258,13 @@ class PlatformMeaningsTest extends CallersFolder {
     }
 
     @Test
-    void inactiveDiskOfOvirtStaysBehindAndAReadOnlyOneIsNamed() throws IOException {
+    void inactiveDiskOfOvirtStaysBehindAndAReadOnlyOneStaysSo() throws IOException {
         String bus = "disk-interface='VirtIO'";
         Api.ApplianceVm vm =
                 ovf(disk("a", "<IsPlugged>false</IsPlugged>") + disk("b", "<IsReadOnly>true</IsReadOnly>"), bus, bus);
         assertThat(files(vm)).containsExactly("b");
-        assertThat(notes(vm)).contains("disk a was not active", "disk b was read-only");
+        assertThat(notes(vm)).contains("disk a was not active");
+        assertThat(vm.disks().getFirst().readOnly()).isTrue();
     }
 
     @Test

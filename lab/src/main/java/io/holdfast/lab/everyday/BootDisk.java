@@ -1,4 +1,4 @@
-package io.holdfast.lab;
+package io.holdfast.lab.everyday;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,9 +10,9 @@ import java.util.HexFormat;
 /**
  * The image of a disk that a PC with BIOS can be booted from. Its program writes {@link #MARK} into the second sector.
  */
-final class BootDisk {
-    static final int SECTOR = 512;
-    static final String MARK = "BOOTED AND WRITTEN";
+public final class BootDisk {
+    public static final int SECTOR = 512;
+    public static final String MARK = "BOOTED AND WRITTEN";
     private static final int MARK_OFFSET = 64;
     private static final int SIZE = 1 << 20;
 
@@ -24,7 +24,7 @@ final class BootDisk {
     private BootDisk() {}
 
     /** Writes such an image. */
-    static Path write(Path file) throws IOException {
+    public static Path write(Path file) throws IOException {
         byte[] disk = Arrays.copyOf(HexFormat.of().parseHex(CODE), SIZE);
         byte[] mark = MARK.getBytes(StandardCharsets.US_ASCII);
         System.arraycopy(mark, 0, disk, MARK_OFFSET, mark.length);
