@@ -2,13 +2,14 @@ package io.holdfast.agent.vm;
 
 import static io.holdfast.agent.xml.Xml.element;
 
+import io.holdfast.agent.storage.DiskBuses;
 import io.holdfast.agent.storage.Sharing;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
-import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
+import io.holdfast.protocol.agent.GuestDevices;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 

@@ -3,12 +3,13 @@ package io.holdfast.agent.vm;
 import static io.holdfast.agent.xml.Xml.element;
 
 import io.holdfast.agent.passthrough.GivenDevice;
+import io.holdfast.agent.storage.DiskBuses;
 import io.holdfast.agent.vm.arm.Virt;
 import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Disk;
-import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.GuestDevices.DiskBus;
+import io.holdfast.protocol.agent.GuestDevices;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Nic;
 import io.holdfast.protocol.agent.Slot;

@@ -1,6 +1,7 @@
 package io.holdfast.agent.vm;
 
 import io.holdfast.agent.passthrough.GivenDevice;
+import io.holdfast.agent.storage.DiskBuses;
 import io.holdfast.agent.storage.SharedDiskXml;
 import io.holdfast.agent.storage.StorageDriver;
 import io.holdfast.agent.storage.drivers.Drivers;

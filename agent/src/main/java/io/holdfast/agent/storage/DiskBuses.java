@@ -1,4 +1,4 @@
-package io.holdfast.agent.vm;
+package io.holdfast.agent.storage;
 
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.GuestDevices;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The buses of a VM's disks, and their controllers. */
-final class DiskBuses {
+public final class DiskBuses {
     /** Libvirt's models of the emulated SCSI controllers. */
     private static final Map<DiskBus, String> MODELS = Map.of(
             DiskBus.LSI, "lsilogic",
@@ -18,11 +18,11 @@ final class DiskBuses {
 
     private DiskBuses() {}
 
-    static DiskBus of(GuestDevices devices, Disk disk) {
+    public static DiskBus of(GuestDevices devices, Disk disk) {
         return devices.getDiskBusesOrDefault(disk.getDiskId(), devices.getDiskBus());
     }
 
-    static List<DiskBus> all(GuestDevices devices) {
+    public static List<DiskBus> all(GuestDevices devices) {
         return Stream.concat(Stream.of(devices.getDiskBus()), devices.getDiskBusesMap().values().stream())
                 .distinct()
                 .sorted()
@@ -30,16 +30,16 @@ final class DiskBuses {
     }
 
     /** In the order of their indexes, from 1. Libvirt would fill a gap with a controller of its own choice. */
-    static List<DiskBus> emulatedScsi(GuestDevices devices) {
+    public static List<DiskBus> emulatedScsi(GuestDevices devices) {
         return all(devices).stream().filter(MODELS::containsKey).toList();
     }
 
-    static boolean isEmulated(DiskBus bus) {
+    public static boolean isEmulated(DiskBus bus) {
         return bus == DiskBus.SATA || bus == DiskBus.IDE || MODELS.containsKey(bus);
     }
 
     /** The bus takes the disks with lower numbers. */
-    static int units(DiskBus bus) {
+    public static int units(DiskBus bus) {
         return switch (bus) {
             case IDE -> 2;
             case LSI -> 7;
@@ -49,12 +49,12 @@ final class DiskBuses {
     }
 
     /** Of a SCSI controller. */
-    static String model(DiskBus bus) {
+    public static String model(DiskBus bus) {
         return MODELS.getOrDefault(bus, "virtio-scsi");
     }
 
     /** The name of the slot of a SCSI controller with this model. */
-    static String slotName(String model) {
+    public static String slotName(String model) {
         return MODELS.entrySet().stream()
                 .filter(each -> each.getValue().equals(model))
                 .map(each -> each.getKey().name().toLowerCase(Locale.ROOT))
