@@ -1,5 +1,6 @@
 import { Checkbox, Modal } from "antd";
 import { useState } from "react";
+import { useMay } from "../access/identity";
 import { apiBase } from "../api/client";
 import { useWords } from "../common/Words";
 import type { Vm } from "../model/types";
@@ -9,8 +10,9 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
   const { t } = useWords();
   const vm = things[0] as Vm;
   const [decrypts, setDecrypts] = useState(false);
-  const [withTpm, setWithTpm] = useState(true);
-  const query = [...(decrypts ? ["decrypt=true"] : []), ...(withTpm ? [] : ["withoutTpm=true"])].join("&");
+  const [withTpm, setWithTpm] = useState(false);
+  const isAdministrator = useMay("administrator", { cluster: vm.clusterId });
+  const query = [...(decrypts ? ["decrypt=true"] : []), ...(withTpm ? ["withTpm=true"] : [])].join("&");
   return (
     <Modal
       open
@@ -27,7 +29,7 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
     >
       <p>{t("vmAction.exportMeans")}</p>
       <p style={{ marginTop: 12 }}>{t("vmAction.exportLacks")}</p>
-      <Checkbox style={{ marginTop: 12 }} checked={withTpm} onChange={({ target }) => setWithTpm(target.checked)}>
+      <Checkbox style={{ marginTop: 12 }} checked={withTpm} disabled={!isAdministrator} onChange={({ target }) => setWithTpm(target.checked)}>
         {t("vmAction.exportTpm")}
       </Checkbox>
       {vm.encryption ? (

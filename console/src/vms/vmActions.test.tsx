@@ -128,6 +128,7 @@ it.each([
 });
 
 it("an encrypted VM is exported only after a tick, which asks for its decryption", async () => {
+  signIn("administrator");
   await show(<ExportDialog things={[{ ...web1, encryption: "full" }]} onClose={() => {}} />);
   const address = async () => (await screen.findByText("Download")).closest("a")?.getAttribute("href");
   expect(await address()).toBeNull();
@@ -135,7 +136,7 @@ it("an encrypted VM is exported only after a tick, which asks for its decryption
   fireEvent.click(decrypt as HTMLElement);
   expect(await address()).toMatch(/\?decrypt=true$/);
   fireEvent.click(tpm as HTMLElement);
-  expect(await address()).toMatch(/\?decrypt=true&withoutTpm=true$/);
+  expect(await address()).toMatch(/\?decrypt=true&withTpm=true$/);
 });
 
 it.each([

@@ -1658,7 +1658,7 @@ paths:
         If the VM starts meanwhile, the connection is cut. The audit records each export.
       parameters:
         - {name: decrypt, in: query, schema: {type: boolean}, description: 'Needed for an encrypted VM, because the OVA is not encrypted'}
-        - {name: withoutTpm, in: query, schema: {type: boolean}, description: 'The keys in the TPM stay out of the OVA. Else whoever has the file can read them'}
+        - {name: withTpm, in: query, schema: {type: boolean}, description: 'The keys in the TPM go along, and whoever has the file can read them. For administrators of the cluster'}
       responses:
         '200': {description: The OVA, content: {application/x-tar: {schema: {type: string, format: binary}}}}
         default: {$ref: '#/components/responses/Problem'}

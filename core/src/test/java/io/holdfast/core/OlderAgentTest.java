@@ -10,6 +10,8 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Waiting;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,14 +32,17 @@ class OlderAgentTest {
     }
 
     private void start(DiskBus bus, NicModel card, boolean windows) {
-        Vm vm = World.machine(1).withHardware(Hardware.CLASSIC.withDevices(new GuestDevices(bus, card, windows, null)));
+        start(World.machine(1).withHardware(Hardware.CLASSIC.withDevices(new GuestDevices(bus, card, windows, null))));
+    }
+
+    private void start(Vm vm) {
         assertThat(world.request(new Request.AddVm(vm))).isNull();
         world.until(10_000, () -> world.runningOn(VM) != null);
         world.run(1000);
     }
 
     @ParameterizedTest
-    @CsvSource({"IDE, VIRTIO", "VIRTIO_BLK, E1000", "SATA, RTL8139"})
+    @CsvSource({"IDE, VIRTIO", "VIRTIO_BLK, E1000", "SATA, RTL8139", "PVSCSI, VIRTIO", "SATA, VMXNET3"})
     void newHardwareStartsMigratesAndFailsOverOnlyToUpgradedHosts(DiskBus bus, NicModel card) {
         level(0, 1, 2);
         start(bus, card, false);
@@ -55,6 +60,17 @@ class OlderAgentTest {
 
         level(1, 2);
         world.until(60_000, () -> World.host(2).equals(world.runningOn(VM)));
+    }
+
+    @Test
+    void aDiskOnASecondBusNeedsAnUpgradedHost() {
+        level(0, 1, 2);
+        Vm plain = World.machine(1);
+        Map<String, DiskBus> buses = Map.of(plain.disks().getFirst().id(), DiskBus.SATA);
+        start(plain.withHardware(Hardware.CLASSIC.withDevices(
+                new GuestDevices(DiskBus.VIRTIO_BLK, NicModel.VIRTIO, false, null, false, List.of(), "", buses))));
+
+        assertThat(world.runningOn(VM)).isEqualTo(World.host(3));
     }
 
     @Test

@@ -138,7 +138,7 @@ class ExportRoutesTest extends BackupRoutesRig {
                  'hardware': {'firmware': 'secure-boot', 'tpm': true, 'secureBoot2023': true,
                               'diskBuses': {'disk5': 'virtio-blk'}}}""");
 
-        JsonNode read = exportedAndRead("desk", "");
+        JsonNode read = exportedAndRead("desk", "?withTpm=true");
 
         assertThat(read.at("/firmware/file").asText()).isEqualTo("desk.firmware");
         assertThat(read.at("/disks/1/readOnly").asBoolean()).isTrue();
@@ -146,8 +146,16 @@ class ExportRoutesTest extends BackupRoutesRig {
         assertThat(read.path("settings").toString())
                 .contains("[\"disk0\",\"disk5\"]", "\"dmi\"", "\"pci\":18,\"bridged\":true");
         assertThat(read.path("notes").toString()).contains("same-tpm").doesNotContain("new-tpm", "uefi-entries");
-        assertThat(exportedAndRead("desk", "?withoutTpm=true").path("notes").toString())
-                .contains("new-tpm");
+        assertThat(exportedAndRead("desk", "").path("notes").toString()).contains("new-tpm");
+        assertThat(text("/audit")).contains("with the keys in its TPM");
+
+        String token = send(201, "POST", "/tokens", "{'name': 'ops', 'roles': ['operator']}")
+                .path("token")
+                .asText();
+        try (RestClient operator = new RestClient(manager.manager.restPort(), token)) {
+            assertThat(operator.get("/vms/desk/ova/content?withTpm=true").code())
+                    .isEqualTo("role-missing");
+        }
     }
 
     @Test

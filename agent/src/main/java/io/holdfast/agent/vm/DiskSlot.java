@@ -8,8 +8,8 @@ import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.Disk;
-import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import io.holdfast.protocol.agent.GuestDevices;
+import io.holdfast.protocol.agent.GuestDevices.DiskBus;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 

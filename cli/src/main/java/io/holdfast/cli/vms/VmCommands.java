@@ -540,10 +540,10 @@ public final class VmCommands implements Runnable {
             @Parameters(paramLabel = "FILE", description = "A new file") Path file,
             @Option(names = "--decrypt", description = "Needed for an encrypted VM: the OVA is not encrypted")
                     boolean decrypt,
-            @Option(names = "--without-tpm", description = "Leave the keys in its TPM out of the OVA")
-                    boolean withoutTpm)
+            @Option(names = "--with-tpm", description = "Put the keys in its TPM into the OVA; for administrators")
+                    boolean withTpm)
             throws IOException {
-        return new VolumeWork(root).exportVm(name, file, decrypt, withoutTpm);
+        return new VolumeWork(root).exportVm(name, file, decrypt, withTpm);
     }
 
     private static List<String> all(@Nullable List<String> repeated) {

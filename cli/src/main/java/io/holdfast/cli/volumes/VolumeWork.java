@@ -127,11 +127,11 @@ public record VolumeWork(Holdfast root) {
     }
 
     /** Saves a VM that is off as an OVA. */
-    public int exportVm(String name, Path file, boolean decrypt, boolean withoutTpm) throws IOException {
+    public int exportVm(String name, Path file, boolean decrypt, boolean withTpm) throws IOException {
         requireNew(file);
         Session session = root.session();
         Api.Vm vm = session.api().read(ApiClient.path("vms", name), Api.Vm::new);
-        String query = ((decrypt ? "decrypt=true " : "") + (withoutTpm ? "withoutTpm=true" : ""))
+        String query = ((decrypt ? "decrypt=true " : "") + (withTpm ? "withTpm=true" : ""))
                 .strip()
                 .replace(' ', '&');
         download(
@@ -139,8 +139,8 @@ public record VolumeWork(Holdfast root) {
                 ApiClient.path("vms", vm.id(), "ova", "content") + (query.isEmpty() ? "" : "?" + query),
                 vm.name(),
                 file);
-        if (vm.hardware().tpm() && !withoutTpm) {
-            root.warn(session.words().of("vm.exportedTpm", file));
+        if (vm.hardware().tpm()) {
+            root.warn(session.words().of(withTpm ? "vm.exportedTpm" : "vm.exportedNoTpm", file));
         }
         return session.done(vm.toString(), "vm.exported", vm.name(), file, Bytes.text(Files.size(file)));
     }

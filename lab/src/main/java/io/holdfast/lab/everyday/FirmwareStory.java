@@ -124,8 +124,8 @@ public final class FirmwareStory {
         String whole = site.folder().resolve("d.ova").toString();
         String withoutTpm = site.folder().resolve("without-tpm.ova").toString();
         String export = "vm export d " + (encrypted ? "--decrypt " : "");
-        site.type(export + whole);
-        site.type(export + withoutTpm + " --without-tpm");
+        site.type(export + whole + " --with-tpm");
+        site.type(export + withoutTpm);
         remove("d");
         String options = " --datastore " + ONE + (encrypted ? " --encrypted" : "");
         site.type("import " + withoutTpm + " --name e" + options);

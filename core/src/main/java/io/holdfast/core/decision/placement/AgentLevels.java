@@ -5,6 +5,7 @@ import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Vm;
 import java.util.List;
 
@@ -16,7 +17,7 @@ public final class AgentLevels {
     /** Of release 0.4.0, which tells none. */
     private static final int ANY = 0;
 
-    /** Of release 0.5.0: IDE, e1000, rtl8139, the generation id, and an encrypted seed. */
+    /** Of release 0.5.0: the hardware of imported guests, the generation id, and an encrypted seed. */
     public static final int FIRST = 1;
 
     private AgentLevels() {}
@@ -47,12 +48,18 @@ public final class AgentLevels {
         GuestDevices devices = vm.hardware().devices();
         int bus = switch (devices.diskBus()) {
             case VIRTIO_BLK, VIRTIO_SCSI, SATA -> ANY;
-            case IDE -> FIRST;
+            case IDE, LSI, MEGASAS, PVSCSI -> FIRST;
         };
         int card = switch (devices.nicModel()) {
             case VIRTIO, E1000E -> ANY;
-            case E1000, RTL8139 -> FIRST;
+            case E1000, RTL8139, VMXNET3 -> FIRST;
         };
+        boolean laidOutElsewhere = !devices.diskBuses().isEmpty()
+                || vm.slots().stream()
+                        .anyMatch(slot -> slot.device().equals(Slot.DMI_BRIDGE) || slot.pci() > Slot.BRIDGED);
+        if (laidOutElsewhere) {
+            return FIRST;
+        }
         // Windows that was made or reverted since the upgrade. It runs without its id rather than nowhere.
         int generation = devices.windows() && vm.generation() != 0 && isOffered(turn, FIRST) ? FIRST : ANY;
         return Math.max(generation, Math.max(bus, card));

@@ -11,10 +11,14 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.manager.compute.vms.NewVm;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.ClusterLoop;
+import io.holdfast.manager.frame.http.Doorkeeper;
 import io.holdfast.manager.frame.http.Page;
+import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.http.Route;
 import io.holdfast.manager.frame.http.VmOperations;
 import io.holdfast.manager.frame.link.AgentCommands;
+import io.holdfast.manager.frame.problem.AccessProblem;
+import io.holdfast.manager.security.access.Role;
 import io.holdfast.manager.storage.volumes.HostStream;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
@@ -78,7 +82,10 @@ public final class OvaExport {
         disks = vm.guestDisks().stream()
                 .filter(disk -> !disk.id().equals(NewVm.SEED))
                 .toList();
-        withTpm = !Boolean.TRUE.equals(Page.flag(context, "withoutTpm"));
+        withTpm = Boolean.TRUE.equals(Page.flag(context, "withTpm"));
+        if (withTpm && !Rights.present().asking(Role.ADMINISTRATOR).allows(loop.state())) {
+            throw Doorkeeper.lacking(context, AccessProblem.ROLE_MISSING, Role.ADMINISTRATOR.word());
+        }
         List<Disk> read = Stream.concat(disks.stream(), Stream.ofNullable(vm.firmwareDisk()))
                 .toList();
         if (!Boolean.TRUE.equals(Page.flag(context, "decrypt")) && read.stream().anyMatch(Disk::encrypted)) {

@@ -12,11 +12,11 @@ import io.holdfast.manager.compute.vms.VmRoutes;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.Answer;
 import io.holdfast.manager.frame.engine.ClusterLoop;
-import io.holdfast.manager.frame.http.AnswerIsos;
 import io.holdfast.manager.frame.http.Answers;
 import io.holdfast.manager.frame.http.Directory;
 import io.holdfast.manager.frame.http.Doorkeeper;
 import io.holdfast.manager.frame.http.Route;
+import io.holdfast.manager.frame.http.SecretVolumes;
 import io.holdfast.manager.frame.http.WriteRequest;
 import io.holdfast.manager.frame.http.Writes;
 import io.holdfast.manager.frame.problem.ProblemException;
@@ -262,7 +262,8 @@ final class ImportRoutes {
 
     private static @Nullable Volume virtioWin(Fields fields, State state) {
         return fields.has("virtioWin")
-                ? AnswerIsos.refuse("virtioWin", Directory.volumeIn(state, "virtioWin", fields.text("virtioWin")))
+                ? SecretVolumes.refuse(
+                        state, "virtioWin", Directory.volumeIn(state, "virtioWin", fields.text("virtioWin")))
                 : null;
     }
 
