@@ -63,8 +63,13 @@ class KilledGuestsTest {
     private boolean direct = true;
     private boolean parkable = true;
     private int port;
+
+    @SuppressWarnings("NullAway.Init")
     private Process guest;
-    private GuardedRun run;
+
+    private GuardedRun run = GuardedRun.getDefaultInstance();
+
+    @SuppressWarnings("NullAway.Init")
     private KilledGuests killed;
 
     @BeforeEach
