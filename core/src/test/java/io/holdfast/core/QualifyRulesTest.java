@@ -11,7 +11,9 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.readiness.ManagerFacts.Pair;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** No host is measured or reset while a guest, a manager or a datastore needs it. */
@@ -30,7 +32,7 @@ class QualifyRulesTest {
     }
 
     private Optional<Obstacle> againstReset(Managers managers) {
-        return QualifyRules.againstReset(world.state, host(), managers, List.of(world.state))
+        return QualifyRules.againstReset(world.state, host(), managers, List.of(world.state), Map.of())
                 .map(Objection::obstacle);
     }
 
@@ -80,9 +82,14 @@ class QualifyRulesTest {
     void aHostThatServesAnotherClustersStorageIsNotReset() {
         for (Datastore.Location location : List.of(
                 new Datastore.Location.Iscsi("10.77.1.11:3260", "iqn.store", 0),
-                new Datastore.Location.SharedPath("/srv/vms", new Datastore.Nfs("host1", "/export", "")))) {
+                new Datastore.Location.SharedPath("/srv/vms", new Datastore.Nfs("host1", "/export", "")),
+                new Datastore.Location.Iscsi("filer.example:3261", "iqn.store", 0))) {
             State other = World.withDefaults(1, 0, location).state;
-            assertThat(QualifyRules.againstReset(world.state, host(), ELSEWHERE, List.of(world.state, other)))
+            List<State> clusters = List.of(world.state, other);
+            Map<String, Set<String>> resolved = QualifyRules.servers(clusters).contains("filer.example")
+                    ? Map.of("filer.example", Set.of("10.77.1.11"))
+                    : Map.of();
+            assertThat(QualifyRules.againstReset(world.state, host(), ELSEWHERE, clusters, resolved))
                     .contains(new Objection(Obstacle.SERVES_STORAGE, "store"));
         }
     }

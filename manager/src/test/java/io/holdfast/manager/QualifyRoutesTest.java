@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,46 @@ class QualifyRoutesTest {
             assertThat(manager.post(MAINTENANCE, "{\"enabled\": false}").status())
                     .as("the manual's next command, at once")
                     .isEqualTo(200);
+        }
+    }
+
+    /** The instants are those of the trials' resets, in seconds; -1: none comes. The watchdog reports 6 s. */
+    @ParameterizedTest
+    @CsvSource({
+        "6, qualify-reset, 6",
+        "2 6, qualify-reset, 6",
+        "12 12, qualify-reset-late, 12",
+        "2 -1, qualify-never-reset, -1",
+        "12 -1, qualify-never-reset, -1",
+        "12 6, qualify-resets-differ, -1"
+    })
+    void aResetAtAnotherInstantThanReportedCountsOnlyIfItComesAgain(String instants, String finding, int stored) {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 0);
+            List<Integer> resets =
+                    Stream.of(instants.split(" ")).map(Integer::valueOf).toList();
+            AtomicInteger trials = new AtomicInteger();
+            cluster.host("host2").measures = (asked, result) -> {
+                if (asked.hasStarveWatchdog()) {
+                    trials.incrementAndGet();
+                } else if (asked.hasWatchdogResult()) {
+                    int reset = resets.get(trials.get() - 1);
+                    result.getMeasuredBuilder().setNeverReset(reset < 0).setResetMillis(Math.max(0, reset * 1000L));
+                }
+            };
+            manager.post(MAINTENANCE, "{\"enabled\": true}");
+            awaitLeases(manager);
+
+            begin(manager, "{\"watchdog\": true}");
+
+            assertThat(ended(manager).at("/steps/4").toString()).contains('"' + finding + '"');
+            assertThat(trials).hasValue(resets.size());
+            assertThat(manager.get("/hosts/host2")
+                            .body()
+                            .at("/qualification/watchdogResetMillis")
+                            .asInt())
+                    .isEqualTo(stored < 0 ? -1 : stored * 1000);
         }
     }
 

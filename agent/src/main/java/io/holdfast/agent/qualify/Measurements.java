@@ -4,6 +4,7 @@ import io.holdfast.agent.lease.DatastoreLease;
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.result.Results;
 import io.holdfast.agent.state.WatchdogTrialFiles;
+import io.holdfast.agent.system.Connections;
 import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.vm.Admission.Refusal;
 import io.holdfast.agent.vm.Hypervisor;
@@ -16,8 +17,10 @@ import io.holdfast.protocol.agent.MeasureMove;
 import io.holdfast.protocol.agent.Measured;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -30,6 +33,7 @@ public final class Measurements {
 
     private static final long KEEPER_NANOS = 10_000_000_000L;
     private static final long POLL_MILLIS = 20;
+    private static final Map<Integer, String> STORAGE_PORTS = Map.of(2049, "NFS", 3260, "iSCSI", 4420, "NVMe/TCP");
 
     /** The way of a guest's memory between two hosts. */
     public interface Way {
@@ -82,7 +86,7 @@ public final class Measurements {
     }
 
     /** Before a reset, which would also end what Holdfast has not started. */
-    private void requireIdle() throws Refusal {
+    private void requireIdle() throws Refusal, IOException {
         requireNoRun();
         if (!parts.leases().tools().living().isEmpty()) {
             throw new Refusal("not-empty", "this host is changing a datastore; try again when that is done");
@@ -95,6 +99,17 @@ public final class Measurements {
             }
         } catch (Hypervisor.Failure e) {
             throw new Refusal("not-empty", "it is not known whether a guest runs here: " + e.getMessage());
+        }
+        requireNoStorageClient(Path.of("/proc/net"));
+    }
+
+    /** Holds under whatever name or address the clients reach this host, and also for mounts that people have made. */
+    static void requireNoStorageClient(Path net) throws Refusal, IOException {
+        for (int port : Connections.localPorts(net)) {
+            if (STORAGE_PORTS.get(port) instanceof String protocol) {
+                throw new Refusal(
+                        "serves-storage", "it serves storage by " + protocol + " now; leave the reset tests out");
+            }
         }
     }
 

@@ -7,12 +7,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** With whom a process holds TCP connections, by /proc. */
+/** With whom a process or a machine holds TCP connections, by /proc. */
 public final class Connections {
     private static final String ESTABLISHED = "01";
+    private static final int LOCAL = 1;
     private static final int REMOTE = 2;
     private static final int STATE = 3;
     private static final int INODE = 9;
@@ -30,6 +32,20 @@ public final class Connections {
             read(Path.of("/proc/" + pid + "/net/tcp6"), inodes, addresses);
         }
         return addresses;
+    }
+
+    /** The local ports of all established connections, also of the kernel's own. @param net such as /proc/net */
+    public static Set<Integer> localPorts(Path net) throws IOException {
+        Set<Integer> ports = new HashSet<>();
+        for (Path table : List.of(net.resolve("tcp"), net.resolve("tcp6"))) {
+            for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
+                String[] fields = line.strip().split("\\s+", -1);
+                if (fields.length > STATE && fields[STATE].equals(ESTABLISHED)) {
+                    ports.add(Integer.parseInt(fields[LOCAL].substring(fields[LOCAL].indexOf(':') + 1), 16));
+                }
+            }
+        }
+        return ports;
     }
 
     private static Set<String> sockets(long pid) {

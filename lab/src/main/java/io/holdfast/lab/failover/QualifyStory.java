@@ -106,11 +106,14 @@ public final class QualifyStory implements Callable<Integer> {
         CompletableFuture<Void> typed = CompletableFuture.runAsync(
                 () -> type(lab, ExitCode.OK, "qualify " + HOST + " --watchdog"),
                 work -> Thread.ofPlatform().daemon().start(work));
-        // A reset ends the VM, so the lab boots it.
-        Waiting.until(() -> typed.isDone() || host.boot().isEmpty(), 1000, LIMIT_MILLIS, () -> "no reset comes");
-        if (!typed.isDone()) {
-            host.close();
-            small.boot();
+        // A reset ends the VM, so the lab boots it. Without systemd the keeper reports twice the real time, and so the
+        // trial is repeated.
+        for (int trial = 0; trial < 2; trial++) {
+            Waiting.until(() -> typed.isDone() || host.boot().isEmpty(), 1000, LIMIT_MILLIS, () -> "no reset comes");
+            if (!typed.isDone()) {
+                host.close();
+                small.boot();
+            }
         }
         Waiting.until(typed::isDone, 500, LIMIT_MILLIS, () -> "the command does not end");
         require(!typed.isCompletedExceptionally(), "a step has not passed");

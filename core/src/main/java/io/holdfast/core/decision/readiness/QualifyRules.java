@@ -12,10 +12,13 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.settings.HaMode;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** When a host may be measured, and when it may be reset for that. */
@@ -69,9 +72,13 @@ public final class QualifyRules {
         return unquiet ? because(Obstacle.UNQUIET) : Optional.empty();
     }
 
-    /** Whether managers, arbiter and the storage of any cluster need the host. Ceph is not judged here. */
+    /**
+     * Whether managers, arbiter and the storage of any cluster need the host. Ceph is not judged here.
+     *
+     * @param resolved the addresses of each of the {@link #servers}
+     */
     public static Optional<Objection> againstReset(
-            State state, Host host, Managers managers, Collection<State> clusters) {
+            State state, Host host, Managers managers, Collection<State> clusters, Map<String, Set<String>> resolved) {
         ManagerFacts.Pair pair = managers.pair();
         if (managers.leaderHere()) {
             return because(pair == null ? Obstacle.ONLY_MANAGER : Obstacle.LEADS_HERE);
@@ -90,9 +97,19 @@ public final class QualifyRules {
         return clusters.stream()
                 .flatMap(cluster -> cluster.datastores().values().stream())
                 .filter(datastore -> addresses.contains(server(datastore))
-                        || server(datastore).equals(host.name()))
+                        || server(datastore).equals(host.name())
+                        || !Collections.disjoint(addresses, resolved.getOrDefault(server(datastore), Set.of())))
                 .findFirst()
                 .map(datastore -> new Objection(Obstacle.SERVES_STORAGE, datastore.name()));
+    }
+
+    /** The names or addresses by which datastores name their servers. */
+    public static Set<String> servers(Collection<State> clusters) {
+        return clusters.stream()
+                .flatMap(cluster -> cluster.datastores().values().stream())
+                .map(QualifyRules::server)
+                .filter(server -> !server.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     /** The addresses of the host in the management network, without ports. */

@@ -14,8 +14,10 @@ import io.holdfast.manager.frame.link.HostCalls;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.protocol.agent.Command;
+import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Measure;
 import io.holdfast.protocol.agent.Measured;
+import io.holdfast.protocol.agent.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -80,6 +82,19 @@ record Candidate(Frame frame, ClusterLoop loop, HostId id, long epoch) {
         return done(by, ask(by, Command.newBuilder().setMeasure(measure)))
                 .result()
                 .getMeasured();
+    }
+
+    /** By the host's own word. Storage that it serves stands only in the way of a reset. */
+    void requireNoGuest() {
+        Command.Builder look =
+                Command.newBuilder().setMeasure(Measure.newBuilder().setBeEmpty(true));
+        CommandResult result = frame.calls().answer(state(), host(), look, ANSWER);
+        if (result == null) {
+            throw QualifyText.SILENT.refusal(host().name());
+        }
+        if (result.getOutcome() != Outcome.DONE && !result.getReasonCode().equals("serves-storage")) {
+            throw QualifyText.HOST_SAYS.refusal(host().name(), result.getMessage());
+        }
     }
 
     HostCalls.Work ask(Host by, Command.Builder command) {

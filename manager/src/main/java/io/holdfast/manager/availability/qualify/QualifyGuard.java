@@ -17,7 +17,12 @@ import io.holdfast.manager.storage.ceph.CephWatch;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gathers what {@link QualifyRules} and the BMC must be asked. Each method refuses with a ProblemException. */
 record QualifyGuard(Frame frame, ReadinessDesk readiness, ArbiterPlacer arbiter, CephWatch ceph) {
@@ -50,7 +55,7 @@ record QualifyGuard(Frame frame, ReadinessDesk readiness, ArbiterPlacer arbiter,
         throw QualifyText.NO_WATCHDOG.refusal(host.name());
     }
 
-    /** Managers, arbiter and storage can do without the host. Waits for Ceph. */
+    /** Managers, arbiter and storage can do without the host. Waits for Ceph and for DNS. */
     void requireSpare(State state, Host host) {
         var managers = new QualifyRules.Managers(
                 QualifyRules.addresses(state, host).stream().anyMatch(QualifyGuard::ofThisMachine),
@@ -60,7 +65,10 @@ record QualifyGuard(Frame frame, ReadinessDesk readiness, ArbiterPlacer arbiter,
                         .filter(ArbiterPlacement::atHome)
                         .map(ArbiterPlacement::address)
                         .orElse(null));
-        QualifyRules.againstReset(state, host, managers, frame.clusters().states())
+        List<State> clusters = frame.clusters().states();
+        Map<String, Set<String>> resolved = QualifyRules.servers(clusters).stream()
+                .collect(Collectors.toMap(server -> server, QualifyGuard::resolve));
+        QualifyRules.againstReset(state, host, managers, clusters, resolved)
                 .ifPresent(objection -> refuse(host, objection));
         StorageHostGuard.ask(ceph, state).check(state, host);
     }
@@ -93,6 +101,17 @@ record QualifyGuard(Frame frame, ReadinessDesk readiness, ArbiterPlacer arbiter,
 
     BmcAccess access(Bmc bmc) {
         return BmcAccess.of(bmc, frame.ledger()::secret);
+    }
+
+    /** A name that only the hosts know gives nothing. The host itself then sees its clients, and refuses. */
+    private static Set<String> resolve(String server) {
+        try {
+            return Stream.of(InetAddress.getAllByName(server))
+                    .map(InetAddress::getHostAddress)
+                    .collect(Collectors.toSet());
+        } catch (UnknownHostException unknown) {
+            return Set.of();
+        }
     }
 
     private static boolean ofThisMachine(String address) {

@@ -294,7 +294,7 @@ final class QualifyRun {
             return Finding.of(false, whyNoPromise());
         }
         requireEmpty();
-        Measured _ = candidate.measure(Measure.newBuilder().setBeEmpty(true));
+        candidate.requireNoGuest();
         long generation = SanRequests.generation(candidate.state(), candidate.id(), datastore);
         long begun = candidate.millis();
         HostCalls.Work.Done _ = Candidate.done(
@@ -372,13 +372,56 @@ final class QualifyRun {
                 : Finding.of(false, Words.joined(List.of(finding.words(), QualifyText.NO_LEASE.of())));
     }
 
+    /**
+     * Few boards tell who has reset them, so the instant does: a reset by hand would have to hit the reported time, or
+     * the same other time twice.
+     */
     private Finding watchdog() {
         requireSpare();
-        Figures figures = new Figures();
-        figures.watchdogAskedMillis = guard.requireWatchdog(candidate.state(), candidate.host());
+        int asked = guard.requireWatchdog(candidate.state(), candidate.host());
         List<DatastoreId> leases = leases();
+        int reset = starve(QualifyText.AWAITS_RESET.of());
+        if (reset != Qualification.NEVER && !near(reset, asked)) {
+            int first = reset;
+            boolean late = first > asked;
+            if (late) {
+                // Whoever has caused it, the watchdog has not struck in time.
+                storeReset(asked, Qualification.NEVER);
+            }
+            boolean _ = candidate.await(LEASES, () -> leases().containsAll(leases));
+            requireSpare();
+            reset = starve(QualifyText.AWAITS_SECOND_RESET.of(first, asked));
+            if (reset != Qualification.NEVER && near(reset, first)) {
+                reset = Math.max(reset, first);
+            } else if (reset != Qualification.NEVER && (late || !near(reset, asked))) {
+                storeReset(asked, Qualification.NEVER);
+                return whenBack(leases, Finding.of(false, QualifyText.RESETS_DIFFER.of(first, reset, asked)));
+            }
+        }
+        storeReset(asked, reset);
+        if (reset == Qualification.NEVER) {
+            return Finding.of(false, QualifyText.NEVER_RESET.of());
+        }
+        boolean inTime = reset - WATCHDOG_SLACK_MILLIS <= asked;
+        return whenBack(
+                leases, Finding.of(inTime, (inTime ? QualifyText.RESET : QualifyText.RESET_LATE).of(reset, asked)));
+    }
+
+    private static boolean near(int oneMillis, int otherMillis) {
+        return Math.abs(oneMillis - otherMillis) <= WATCHDOG_SLACK_MILLIS;
+    }
+
+    private void storeReset(int askedMillis, int resetMillis) {
+        Figures figures = new Figures();
+        figures.watchdogAskedMillis = askedMillis;
+        figures.watchdogResetMillis = resetMillis;
+        figures.store();
+    }
+
+    /** Gives the time from the last food to the reset, or {@link Qualification#NEVER}. */
+    private int starve(Words meanwhile) {
         String boot = candidate.bootId();
-        tell(new Finding(Result.RUNNING, QualifyText.AWAITS_RESET.of()));
+        tell(new Finding(Result.RUNNING, meanwhile));
         requireEmpty();
         HostCalls.Work asked = candidate.ask(
                 candidate.host(),
@@ -390,17 +433,10 @@ final class QualifyRun {
         wasReset = true;
         AtomicReference<Measured> seen = new AtomicReference<>(Measured.getDefaultInstance());
         if (!candidate.await(BOOT, SECOND, () -> trialOver(seen))) {
-            return Finding.of(false, QualifyText.NOT_BACK.of(BOOT.toMinutes()));
+            throw QualifyText.NOT_BACK.refusal(BOOT.toMinutes());
         }
         Measured trial = Objects.requireNonNull(seen.get());
-        figures.watchdogResetMillis = trial.getNeverReset() ? Qualification.NEVER : figure(trial.getResetMillis());
-        figures.store();
-        if (trial.getNeverReset()) {
-            return Finding.of(false, QualifyText.NEVER_RESET.of());
-        }
-        boolean inTime = figures.watchdogResetMillis - WATCHDOG_SLACK_MILLIS <= figures.watchdogAskedMillis;
-        QualifyText text = inTime ? QualifyText.RESET : QualifyText.RESET_LATE;
-        return whenBack(leases, Finding.of(inTime, text.of(figures.watchdogResetMillis, figures.watchdogAskedMillis)));
+        return trial.getNeverReset() ? Qualification.NEVER : figure(trial.getResetMillis());
     }
 
     /** A question that the reset swallows is asked again. */
