@@ -350,7 +350,7 @@ public final class Manager implements AutoCloseable {
                 new Doorkeeper(
                         people.signIn(),
                         audit,
-                        new GrantWords(clusters, folders),
+                        new GrantWords(clusters, folders, ledger),
                         settings.signIn(),
                         new WriteRate(settings.writesPerMinute(), workers::nanos)),
                 new ArrayList<>());

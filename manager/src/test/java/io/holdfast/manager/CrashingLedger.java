@@ -136,6 +136,11 @@ final class CrashingLedger implements Ledger {
     }
 
     @Override
+    public List<TimelineRecord> vmNamings(long after) {
+        return inner.vmNamings(after);
+    }
+
+    @Override
     public List<Failover> failovers(ClusterId cluster, int limit) {
         return inner.failovers(cluster, limit);
     }

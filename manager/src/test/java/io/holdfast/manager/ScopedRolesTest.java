@@ -325,5 +325,12 @@ class ScopedRolesTest {
                 .contains("vm1 starts without (withheld), which is not back.", "（已隐去）")
                 .doesNotContain("vm2");
         assertThat(as("viewer@default").get("/events?vm=vm1").body().toString()).contains("starts without vm2");
+
+        accepted(root.send("PATCH", "/vms/vm2", "{\"name\": \"ledger\"}"));
+        accepted(root.send("PATCH", "/vms/vm1", "{\"name\": \"till\"}"));
+        assertThat(narrow.get("/events").body().toString())
+                .as("former names")
+                .contains("vm1 starts without (withheld), which is not back.", "vm1 was renamed to till.")
+                .doesNotContain("vm2");
     }
 }

@@ -26,6 +26,7 @@ import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.RuleId;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.settings.HaMode;
 import io.holdfast.core.snapshots.MemoryHolds;
 import io.holdfast.core.stretch.HostSites;
@@ -86,6 +87,12 @@ public final class Requests {
             RequestText text = before != null ? before : RequestText.of(turn, request);
             String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);
             turn.tell(Message.OPERATOR_DID, text.about(), words);
+            if (text.about().vm() instanceof VmId id
+                    && former.vms().get(id) instanceof Vm then
+                    && turn.vms().get(id) instanceof Vm now
+                    && !then.name().equals(now.name())) {
+                turn.tell(Message.VM_RENAMED, About.of(id), then.name(), now.name());
+            }
             turn.planDue = true;
         }
         return rejected;

@@ -6,6 +6,7 @@ import io.holdfast.manager.frame.folders.Folders;
 import io.holdfast.manager.frame.problem.AccessProblem;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
+import io.holdfast.manager.frame.store.Ledger;
 import io.holdfast.manager.security.access.Grant;
 import io.holdfast.manager.security.access.Role;
 import io.holdfast.manager.security.access.Scope;
@@ -31,10 +32,10 @@ public final class GrantWords {
     private final Folders folders;
     private final UnseenNames unseenNames;
 
-    public GrantWords(Clusters clusters, Folders folders) {
+    public GrantWords(Clusters clusters, Folders folders, Ledger ledger) {
         this.folders = folders;
         this.clusters = clusters;
-        unseenNames = new UnseenNames(clusters);
+        unseenNames = new UnseenNames(clusters, ledger);
     }
 
     /** The grant of this word, or a problem that names this field. */

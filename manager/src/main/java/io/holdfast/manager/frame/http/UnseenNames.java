@@ -7,8 +7,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.ClusterId;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.frame.engine.Clusters;
 import io.holdfast.manager.frame.problem.Words;
+import io.holdfast.manager.frame.store.Ledger;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +27,7 @@ import java.util.stream.Collectors;
  * Takes the names of VMs that a caller may not see out of the sentences of an answer: events, alarms, tasks and the
  * reasons for a wait. It works on rendered sentences, because many are stored in that form, and streams are rendered
  * for all callers at once. A word counts as a name only if it stands in both languages, so a VM named "backup" spoils
- * no English sentence.
+ * no English sentence. Old sentences have names that no VM has any more, and those of VMs that have changed cluster.
  */
 public final class UnseenNames {
     private static final JsonMapper JSON = new JsonMapper();
@@ -35,14 +38,16 @@ public final class UnseenNames {
 
     private final Clusters clusters;
     private final Map<ClusterId, VmNames> names = new ConcurrentHashMap<>();
+    private final FormerVmNames formerNames;
 
-    public UnseenNames(Clusters clusters) {
+    public UnseenNames(Clusters clusters, Ledger ledger) {
         this.clusters = clusters;
+        formerNames = new FormerVmNames(ledger);
     }
 
     /** Rewrites the answer that a route has given. */
     void hide(Rights rights, Context context) throws JsonProcessingException {
-        List<State> states = listPartlySeen(rights);
+        List<State> states = listIfPartlySeen(rights);
         if (states.isEmpty()
                 || !String.valueOf(context.res().getContentType()).startsWith("application/json")
                 || context.path().endsWith("/content")
@@ -57,17 +62,15 @@ public final class UnseenNames {
 
     /** Rewrites the data of an event in place. */
     public JsonNode hide(Rights rights, JsonNode data) {
-        List<State> states = listPartlySeen(rights);
+        List<State> states = listIfPartlySeen(rights);
         boolean _ = !states.isEmpty() && rewrite(data, name -> isUnseen(rights, states, name));
         return data;
     }
 
-    private List<State> listPartlySeen(Rights rights) {
-        return rights.global()
-                ? List.of()
-                : clusters.states().stream()
-                        .filter(state -> rights.seesPartOf(state) && !rights.sees(state))
-                        .toList();
+    /** All clusters, if the caller sees only a part of one; else none. */
+    private List<State> listIfPartlySeen(Rights rights) {
+        List<State> states = rights.global() ? List.of() : clusters.states();
+        return states.stream().anyMatch(state -> rights.seesPartOf(state) && !rights.sees(state)) ? states : List.of();
     }
 
     private boolean isUnseen(Rights rights, List<State> states, String name) {
@@ -79,11 +82,22 @@ public final class UnseenNames {
                                 .stream()
                                 .map(vm -> rights.sees(state, vm)))
                 .toList();
-        return !seen.isEmpty() && !seen.contains(true);
+        if (!seen.isEmpty()) {
+            return !seen.contains(true);
+        }
+        Set<VmId> bearers = formerNames.bearersOf(name, states);
+        return !bearers.isEmpty() && bearers.stream().noneMatch(id -> sees(rights, states, id));
+    }
+
+    private static boolean sees(Rights rights, List<State> states, VmId id) {
+        return states.stream().anyMatch(state -> state.vms().get(id) instanceof Vm vm && rights.sees(state, vm));
     }
 
     /** Returns whether it has changed anything. */
-    private static boolean rewrite(JsonNode node, Predicate<String> unseen) {
+    private static boolean rewrite(JsonNode node, Predicate<String> around) {
+        // Whoever sees a task sees its subject, also one that the task has deleted.
+        String subject = node.path("subject").path("name").asText();
+        Predicate<String> unseen = subject.isEmpty() ? around : name -> !name.equals(subject) && around.test(name);
         boolean changed = false;
         if (node.get("arguments") instanceof ArrayNode arguments) {
             for (int index = 0; index < arguments.size(); index++) {

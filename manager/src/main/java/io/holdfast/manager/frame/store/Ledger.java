@@ -61,6 +61,9 @@ public interface Ledger extends AutoCloseable {
     /** Lines of the timeline. */
     List<TimelineRecord> timeline(TimelineQuery query);
 
+    /** The lines behind this id that tell of a VM's creation, change, new name or removal, the oldest first. */
+    List<TimelineRecord> vmNamings(long after);
+
     /** Failovers of a cluster, open and closed, newest first. */
     List<Failover> failovers(ClusterId cluster, int limit);
 

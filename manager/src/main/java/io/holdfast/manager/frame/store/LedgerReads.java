@@ -55,6 +55,8 @@ import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Failover;
 import io.holdfast.core.recovery.Recovery;
+import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Volume;
@@ -68,6 +70,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -276,6 +279,19 @@ final class LedgerReads {
                 .where(where)
                 .orderBy(after != null ? TIMELINE.ID.asc() : TIMELINE.ID.desc())
                 .limit(query.limit())
+                .fetch(row -> new TimelineRecord(
+                        row.value1(), new ClusterId(row.value2()), json.read(row.value3(), TimelineEntry.class))));
+    }
+
+    List<TimelineRecord> vmNamings(long after) {
+        List<Condition> kinds = Stream.<Enum<?>>of(
+                        Message.VM_RENAMED, Phrase.DID_ADD_VM, Phrase.DID_CHANGE_VM, Phrase.DID_REMOVE_VM)
+                .map(kind -> TIMELINE.CONTENT.contains(kind.name()))
+                .toList();
+        return session.run(read -> read.select(TIMELINE.ID, TIMELINE.CLUSTER_ID, TIMELINE.CONTENT)
+                .from(TIMELINE)
+                .where(TIMELINE.ID.gt(after), TIMELINE.VM_ID.isNotNull(), DSL.or(kinds))
+                .orderBy(TIMELINE.ID.asc())
                 .fetch(row -> new TimelineRecord(
                         row.value1(), new ClusterId(row.value2()), json.read(row.value3(), TimelineEntry.class))));
     }

@@ -406,6 +406,11 @@ public final class SqlLedger implements Ledger {
     }
 
     @Override
+    public List<TimelineRecord> vmNamings(long after) {
+        return reads.vmNamings(after);
+    }
+
+    @Override
     public List<Failover> failovers(ClusterId cluster, int limit) {
         return reads.failovers(cluster, limit);
     }

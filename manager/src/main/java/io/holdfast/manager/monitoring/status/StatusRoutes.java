@@ -16,6 +16,7 @@ import io.holdfast.manager.frame.http.Page;
 import io.holdfast.manager.frame.http.Query;
 import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.http.Route;
+import io.holdfast.manager.frame.http.UnseenNames;
 import io.holdfast.manager.frame.leadership.LeadershipView;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
@@ -60,6 +61,7 @@ public final class StatusRoutes {
     private final LeadershipView leadership;
     private final Clusters clusters;
     private final Ledger ledger;
+    private final UnseenNames unseenNames;
     private final RestViews views;
     private final StoryRoutes story;
     private final EventHub hub;
@@ -93,6 +95,7 @@ public final class StatusRoutes {
         this.leadership = leadership;
         this.clusters = clusters;
         this.ledger = ledger;
+        unseenNames = new UnseenNames(clusters, ledger);
         this.views = views;
         this.story = story;
         this.hub = hub;
@@ -307,7 +310,8 @@ public final class StatusRoutes {
         context.contentType("text/event-stream");
         context.header("Cache-Control", "no-cache");
         context.header("X-Accel-Buffering", "no");
-        StreamFilter filter = Rights.present().global() ? null : new StreamFilter(Rights.present(), clusters);
+        StreamFilter filter =
+                Rights.present().global() ? null : new StreamFilter(Rights.present(), clusters, unseenNames);
         BooleanSupplier stays = doorkeeper.stays(context);
         EventHub.Client client = hub.open(
                 filter == null ? context.header("Last-Event-ID") : null,

@@ -29,10 +29,10 @@ final class StreamFilter {
     /** Ids of what the client has: only the end of these is told. */
     private final Set<String> shown = new HashSet<>();
 
-    StreamFilter(Rights rights, Clusters clusters) {
+    StreamFilter(Rights rights, Clusters clusters, UnseenNames unseenNames) {
         this.rights = rights;
         this.clusters = clusters;
-        unseenNames = new UnseenNames(clusters);
+        this.unseenNames = unseenNames;
     }
 
     /** What is sent in the place of this frame; empty: nothing. */

@@ -23,7 +23,7 @@ public final class AccountsFeature {
             @Nullable WebCertificate certificate,
             Supplier<SupervisorWatch.Sight> supervisor,
             Supplier<List<String>> advertised) {
-        GrantWords words = new GrantWords(frame.clusters(), frame.folders());
+        GrantWords words = new GrantWords(frame.clusters(), frame.folders(), frame.ledger());
         Consumer<Alarm> raise = alarm -> frame.alarms().tell(alarm, true);
         LastWayIn lastWayIn = new LastWayIn(people.accounts(), people.signIn());
         people.forwarder().start(frame.workers(), frame.alarms()::tell);

@@ -203,7 +203,7 @@ final class ConsoleFilesTest {
                         signIn,
                         new AuditTrail(
                                 ledger, leadership, () -> 1, new AuditKey(new byte[] {1}, folder.resolve("none"))),
-                        new GrantWords(new Clusters(), new Folders(ledger, () -> 1)),
+                        new GrantWords(new Clusters(), new Folders(ledger, () -> 1), ledger),
                         true,
                         new WriteRate(1, () -> 1)),
                 new OpenForms(new Directory(new Clusters()), System::nanoTime));
