@@ -6,7 +6,6 @@ import io.holdfast.protocol.agent.GuestAddress;
 import io.holdfast.protocol.agent.PortGroupConfig;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Table 0 checks the sender's MAC address, table 1 its IP address. Tables 2 and 3 are the sender's firewall. Table 4
  * finds the receivers, and tables 5 and 6 are their firewall. Register 0 holds the port of the VM in question. A packet
- * that matches nothing is dropped.
+ * that matches nothing is dropped. Each packet of an open connection is judged as its first packet would be now, so a
+ * changed rule holds at once, and ends only what it denies.
  */
 final class PortFilter {
     /** Neighbour discovery and multicast listeners: IPv6 does not work without them. */
@@ -22,6 +22,9 @@ final class PortFilter {
 
     /** Where the part of a UUID begins that a restored VM inherits. */
     private static final int LINEAGE_AT = 19;
+
+    private static final int TCP = 6;
+    private static final int UDP = 17;
 
     private final StringBuilder flows = new StringBuilder();
     private final PortGroupConfig group;
@@ -71,9 +74,9 @@ final class PortFilter {
             everybody.append(",clone(").append(deliver).append(')');
             filter.macGuard(guest);
             filter.ipGuard(guest);
-            filter.firewall(guest, 2, rule -> !rule.getInbound(), "resubmit(,4)");
+            filter.firewall(guest, 2, false, "resubmit(,4)");
             filter.add(4, 2, "dl_dst=" + guest.mac(), deliver);
-            filter.firewall(guest, 5, FilterRule::getInbound, "output:" + guest.port());
+            filter.firewall(guest, 5, true, "output:" + guest.port());
         }
         // A second VLAN tag would hide the IP header from the firewall.
         filter.add(0, 3, "dl_type=0x8100", "drop");
@@ -128,7 +131,7 @@ final class PortFilter {
         return "fe80::%x%s:%sff:fe%s:%s%s".formatted(first, bytes[1], bytes[2], bytes[3], bytes[4], bytes[5]);
     }
 
-    private void firewall(Guest guest, int table, Predicate<FilterRule> direction, String pass) {
+    private void firewall(Guest guest, int table, boolean inbound, String pass) {
         String own = "reg0=" + guest.port() + ",";
         add(table, 0, own, pass);
         List<FilterRule> rules = guest.filter(group).getRulesList().stream()
@@ -143,39 +146,59 @@ final class PortFilter {
             add(table, 1, own + family, "ct(table=" + (table + 1) + ",zone=" + guest.zone() + ")");
             add(table + 1, 0, own + family, allow);
         }
-        int priority = rules.size() + 1;
-        add(table + 1, priority, own + "ct_state=+trk+est", pass);
+        int priority = 2 * rules.size() + 2;
         add(table + 1, priority, own + "ct_state=+trk+rel", pass);
-        for (FilterRule rule : rules.stream().filter(direction).toList()) {
+        for (FilterRule rule : rules) {
             priority--;
-            for (String match : matches(rule)) {
+            String open = own + "ct_state=+trk+est" + (rule.getInbound() == inbound ? "-rpl," : "+rpl,");
+            for (String match : matches(rule, true)) {
+                add(table + 1, priority, open + match, rule.getAllow() ? pass : "drop");
+            }
+        }
+        add(table + 1, --priority, own + "ct_state=+trk+est", pass);
+        for (FilterRule rule : rules) {
+            priority--;
+            for (String match : rule.getInbound() == inbound ? matches(rule, false) : List.<String>of()) {
                 add(table + 1, priority, own + match, rule.getAllow() ? allow : "drop");
             }
         }
     }
 
-    private static List<String> matches(FilterRule rule) {
-        boolean any = rule.getProtocol().equals("any");
-        String four = any ? "ip" : rule.getProtocol();
-        String six = any ? "ipv6" : rule.getProtocol() + "6";
+    /** @param tracked the fields are those of the connection's first packet, not those of this one */
+    private static List<String> matches(FilterRule rule, boolean tracked) {
+        String prefix = tracked ? ",ct_" : ",";
+        String four = family(rule, tracked, false);
+        String six = family(rule, tracked, true);
         String remote = (rule.getInbound() ? "_src=" : "_dst=") + rule.getRemote();
         List<String> families = rule.getRemote().isEmpty()
                 ? List.of(four, six)
-                : List.of(remote.contains(":") ? six + ",ipv6" + remote : four + ",nw" + remote);
+                : List.of(remote.contains(":") ? six + prefix + "ipv6" + remote : four + prefix + "nw" + remote);
         return families.stream()
-                .flatMap(family -> ports(rule).stream().map(family::concat))
+                .flatMap(family -> ports(rule, prefix).stream().map(family::concat))
                 .toList();
     }
 
+    private static String family(FilterRule rule, boolean tracked, boolean six) {
+        String any = six ? "ipv6" : "ip";
+        String named = rule.getProtocol() + (six ? "6" : "");
+        if (rule.getProtocol().equals("any")) {
+            return any;
+        }
+        // A reply has the protocol of its request, but the tracked port needs the tracked protocol.
+        return tracked && rule.getFirstPort() > 0
+                ? named + ",ct_nw_proto=" + (rule.getProtocol().equals("tcp") ? TCP : UDP)
+                : named;
+    }
+
     /** OpenFlow knows no ranges, so a range becomes aligned blocks with masks. */
-    private static List<String> ports(FilterRule rule) {
+    private static List<String> ports(FilterRule rule, String prefix) {
         if (rule.getFirstPort() <= 0) {
             return List.of("");
         }
         List<String> blocks = new ArrayList<>();
         for (int port = rule.getFirstPort(); port <= rule.getLastPort(); ) {
             int size = Math.min(Integer.lowestOneBit(port), Integer.highestOneBit(rule.getLastPort() - port + 1));
-            blocks.add(",tp_dst=" + port + "/" + (0x10000 - size));
+            blocks.add(prefix + "tp_dst=" + port + "/" + (0x10000 - size));
             port += size;
         }
         return blocks;
