@@ -120,11 +120,22 @@ class EncryptedGuestTest {
         assertThat(refused.getNothingRunning()).isTrue();
         two.manager().sendKey(KEY, SECRET);
 
+        one.host().run("touch", "/var/log/libvirt/qemu/plain-" + VM + "-console.log.0");
         done(one, Command.newBuilder().setStartVm(vm(one, 2, FIRST)));
         awaitWrites(FIRST);
+        consoleIsOnlyInMemory(one);
         String log = "/var/log/libvirt/qemu/vm1-" + VM + ".log";
         assertThat(one.host().run("cat", log)).contains("key-secret").doesNotContain(VolumeKeys.passphrase(KEY));
         noFileHoldsTheKey(one);
+    }
+
+    private static void consoleIsOnlyInMemory(MigrationSide side) throws Exception {
+        assertThat(side.host()
+                        .run("find", "/var/log/libvirt", "/run/libvirt", "-name", "*-console.log*")
+                        .lines())
+                .singleElement()
+                .asString()
+                .startsWith("/run/libvirt/holdfast-consoles/");
     }
 
     /** Neither plain, nor wrapped by libvirt's master key, which lies on the disk. */
@@ -240,6 +251,7 @@ class EncryptedGuestTest {
         awaitNoWorkingCopy(one);
         kill(two, 3);
         noFileHoldsTheKey(two);
+        consoleIsOnlyInMemory(two);
         int last = count(MOVED);
         done(
                 two,

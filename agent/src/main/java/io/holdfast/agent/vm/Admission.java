@@ -185,6 +185,9 @@ public final class Admission {
         if (!keys.isEmpty()) {
             new QemuLog(ConsoleLogs.DIRECTORY).keepInMemory(localRun);
         }
+        if (FirmwareStart.encrypted(start)) {
+            ConsoleLogs.prepareMemory(localRun);
+        }
     }
 
     private boolean awaited(LocalRun wanted) {

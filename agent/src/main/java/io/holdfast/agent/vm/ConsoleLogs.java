@@ -8,17 +8,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The files into which guests write their serial console, bounded: a guest that talks without end must not fill its
  * host's disk. One that has grown to {@link #LARGEST_BYTES} is kept beside it as NAME.1, and begins anew; QEMU appends,
- * so it goes on at the new end.
+ * so it goes on at the new end. What an encrypted guest says stays in memory.
  */
 public final class ConsoleLogs {
     static final long LARGEST_BYTES = 8 << 20;
     static final Path DIRECTORY = Path.of("/var/log/libvirt/qemu");
+
+    /** No link leads here: virtlogd would rename a full one, and go on in a file on the disk. */
+    private static final Path MEMORY = Path.of("/run/libvirt/holdfast-consoles");
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleLogs.class);
     private static final String ENDING = "-console.log";
@@ -28,24 +32,44 @@ public final class ConsoleLogs {
 
     private ConsoleLogs() {}
 
-    public static Path of(String domain) {
-        return DIRECTORY.resolve(domain + ENDING);
+    public static Path of(String domain, boolean encrypted) {
+        return (encrypted ? MEMORY : DIRECTORY).resolve(domain + ENDING);
+    }
+
+    public static boolean inMemory(String log) {
+        return log.startsWith(MEMORY + "/");
+    }
+
+    /** Before an encrypted guest starts. Also deletes what it has said here while it was plain. */
+    static void prepareMemory(LocalRun run) throws IOException {
+        if (Files.isSameFile(Files.createDirectories(MEMORY), Files.createDirectories(DIRECTORY))) {
+            return;
+        }
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(DIRECTORY, "*" + run.uuid() + ENDING + "*")) {
+            for (Path log : logs) {
+                Files.deleteIfExists(log);
+            }
+        }
     }
 
     /** Bounds the logs of these runs. A log bears the name that its VM had at its start, perhaps on another host. */
     static void bound(Collection<LocalRun> runs) {
-        if (runs.isEmpty()) {
-            return;
+        if (!runs.isEmpty()) {
+            Stream.of(DIRECTORY, MEMORY).filter(Files::isDirectory).forEach(folder -> bound(folder, runs));
         }
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(DIRECTORY, "*" + ENDING)) {
+    }
+
+    private static void bound(Path folder, Collection<LocalRun> runs) {
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "*" + ENDING)) {
             for (Path log : logs) {
                 String name = log.toString();
-                if (runs.stream().anyMatch(run -> name.endsWith(run.uuid() + ENDING) || log.equals(of(run.name())))) {
+                if (runs.stream()
+                        .anyMatch(run -> name.endsWith(run.uuid() + ENDING) || log.equals(of(run.name(), false)))) {
                     bound(log);
                 }
             }
         } catch (IOException e) {
-            LOG.debug("{} can't be listed", DIRECTORY, e);
+            LOG.debug("{} can't be listed", folder, e);
         }
     }
 

@@ -173,7 +173,9 @@ public final class DomainXml {
         Xml serial = element("serial")
                 .with("type", "unix")
                 .add(element("source").with("mode", "bind").with("path", ConsoleLogs.socket(start.getVmId())))
-                .add(element("log").with("file", ConsoleLogs.of(name)).with("append", "on"));
+                .add(element("log")
+                        .with("file", ConsoleLogs.of(name, FirmwareStart.encrypted(start)))
+                        .with("append", "on"));
         Xml vga = element("model").with("type", "vga").with("vram", 16384).with("heads", 1);
         Xml guestAgent = element("target").with("type", "virtio").with("name", "org.qemu.guest_agent.0");
         return element("devices")

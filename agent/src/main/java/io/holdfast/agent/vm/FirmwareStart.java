@@ -79,7 +79,7 @@ public final class FirmwareStart {
                 .create(atStart(start, saved, false), start.getHardware(), encrypted(start), parts.hypervisor());
     }
 
-    private static boolean encrypted(StartVm start) {
+    static boolean encrypted(StartVm start) {
         return start.getDisksList().stream()
                 .anyMatch(disk -> Encryption.of(disk.getVolume())
                         || Encryption.of(disk.getSnapshot().getVolume()));

@@ -76,6 +76,9 @@ X
 fi
 echo 'auth_unix_rw = "none"' >/etc/libvirt/libvirtd.conf
 [ "$3" != kvm ] || echo 'log_outputs = "3:file:/var/log/libvirt/libvirtd.log"' >>/etc/libvirt/libvirtd.conf
+# The lab also reads the consoles of encrypted guests from outside, and after a power cut.
+mkdir -p /run/libvirt
+ln -sfn /var/log/libvirt/qemu /run/libvirt/holdfast-consoles
 virtlogd --daemon
 [ -z "$4" ] || printf 'listen_tls = 0\nlisten_tcp = 1\nauth_tcp = "none"\n' >>/etc/libvirt/libvirtd.conf
 libvirtd --daemon ${4:+--listen}

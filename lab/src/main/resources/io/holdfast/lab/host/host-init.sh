@@ -30,6 +30,9 @@ mount --bind "$H/libvirt/log" /var/log/libvirt
 
 mount -t tmpfs -o mode=755 tmpfs "$H/fresh"
 mkdir -p "$H"/fresh/{lock,libvirt,lab,holdfast,tmp}
+# The lab also reads the consoles of encrypted guests from outside, and after a power cut.
+mkdir -p /var/log/libvirt/qemu
+ln -s /var/log/libvirt/qemu "$H/fresh/libvirt/holdfast-consoles"
 mount --bind /run/lab "$H/fresh/lab"
 mount --rbind /run/lab/mounts "$H/fresh/lab/mounts"
 mount -n --move "$H/fresh" /run

@@ -65,6 +65,9 @@ link set eno3 master vmbr0
 link set eno3 up
 link set vmbr0 up
 NETWORK
+# The lab also reads the consoles of encrypted guests from outside, and after a power cut.
+mkdir -p /run/libvirt
+ln -sfn /var/log/libvirt/qemu /run/libvirt/holdfast-consoles
 # This kernel has no IP_VS.
 mkdir -p /run/systemd/system/keepalived.service.d
 printf '[Service]\nExecStart=\nExecStart=/usr/sbin/keepalived --dont-fork -P\n' >/run/systemd/system/keepalived.service.d/lab.conf

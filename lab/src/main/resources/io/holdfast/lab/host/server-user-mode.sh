@@ -153,6 +153,8 @@ prepare_inside() {
   if [ -e $switch ]; then bash $switch inside "$n"; else set_up_networks; fi
   # What a guest has acknowledged on its console must outlast the power.
   mount -t hostfs none /var/log/libvirt/qemu
+  mkdir -p /run/libvirt
+  ln -sfn /var/log/libvirt/qemu /run/libvirt/holdfast-consoles
   # The server's watchdog is at the other end of the serial line.
   mkfifo /dev/watchdog
   nice -n -20 cat <>/dev/watchdog >/dev/ttyS0 &

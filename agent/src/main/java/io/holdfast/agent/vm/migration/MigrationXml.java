@@ -92,9 +92,13 @@ public final class MigrationXml {
                 }
             }
             // Two domains of a host can't write one log.
-            String log = ConsoleLogs.of(DomainNames.domain(localRun.name(), localRun.uuid()))
-                    .toString();
-            Dom.elements(document.getDocumentElement(), "log").forEach(e -> e.setAttribute("file", log));
+            String domain = DomainNames.domain(localRun.name(), localRun.uuid());
+            boolean encrypted =
+                    !Dom.elements(document.getDocumentElement(), "encryption").isEmpty();
+            for (Element log : Dom.elements(document.getDocumentElement(), "log")) {
+                boolean inMemory = encrypted && ConsoleLogs.inMemory(log.getAttribute("file"));
+                log.setAttribute("file", ConsoleLogs.of(domain, inMemory).toString());
+            }
             // The target weighs the guest among its own. Libvirt would refuse it on a host that can't.
             Dom.elements(document.getDocumentElement(), "cputune")
                     .forEach(e -> e.getParentNode().removeChild(e));
