@@ -149,6 +149,7 @@ record Features(
                 audit,
                 () -> people.forwarder().settings().retentionDays(),
                 identity.version());
+        SelftestFeature selftests = SelftestFeature.add(frame, settings.fourEyes());
         BackupsFeature backups = BackupsFeature.add(
                 frame,
                 backupRecords,
@@ -157,6 +158,7 @@ record Features(
                 volumes.works(),
                 readiness,
                 replicas,
+                selftests::owns,
                 settings.state());
         AdmissionControl admission = new AdmissionControl(readiness);
         RescueFeature.add(frame);
@@ -197,7 +199,6 @@ record Features(
         }
         DrillsFeature.add(frame, readiness, ceph, management, leading::handOver);
         QualifyFeature.add(frame, readiness, arbiter, ceph);
-        SelftestFeature selftests = SelftestFeature.add(frame, settings.fourEyes());
         SupportFeature.add(frame, readiness, status, management, story, records, selftests);
         // After all sources of alarms: one that is not listed yet would count as ended.
         AlarmDesk alarms = AlarmDesk.add(frame, story, management::status);

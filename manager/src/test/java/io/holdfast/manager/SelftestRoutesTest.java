@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,28 @@ class SelftestRoutesTest {
                     .isEqualTo("interrupted");
             world.agents.advance(Duration.ofSeconds(6));
             assertThat(world.get("/alarms").toString()).doesNotContain("alarm-selftest-leftovers");
+        }
+    }
+
+    @Test
+    void noPolicyBacksUpATestVmUntilSomebodyKeepsIt() {
+        try (TaskWorld world = new TaskWorld(directory)) {
+            tell(world, begin(world, ""), "'objects': [{'kind': 'vm', 'name': 'selftest-1'}]");
+            for (String vm : List.of("selftest-1", "selftest-of-a-user")) {
+                String disks = "'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]";
+                world.must(
+                        "POST",
+                        "/vms",
+                        "{'name': '%s', 'cpuCores': 1, 'memoryBytes': 67108864, %s}".formatted(vm, disks));
+            }
+            world.addRepository();
+            world.must("PUT", "/backup-policies/all", "{'repository': 'nas', 'everyHours': 1, 'windowHours': 1}");
+            world.until("a backup", () -> world.get("/backup-jobs").toString().contains("selftest-of-a-user"));
+            world.agents.advance(Duration.ofSeconds(10));
+            assertThat(world.get("/backup-jobs").toString()).doesNotContain("selftest-1");
+
+            world.must("PATCH", "/vms/selftest-1", "{'name': 'adopted'}");
+            world.until("its backup", () -> world.get("/backup-jobs").toString().contains("adopted"));
         }
     }
 

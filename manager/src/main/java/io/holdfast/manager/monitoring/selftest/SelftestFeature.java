@@ -2,6 +2,7 @@ package io.holdfast.manager.monitoring.selftest;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Message;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.http.Answers;
@@ -29,6 +30,7 @@ public final class SelftestFeature {
     private static final RecordKind<SelftestReport> REPORT = new RecordKind<>("selftest-report", SelftestReport.class);
     private static final Duration SILENCE = Duration.ofSeconds(30);
     private static final String PATH = "/clusters/{cluster}/selftest";
+    private static final String PREFIX = "selftest-";
 
     private final Frame frame;
     private final boolean fourEyes;
@@ -62,6 +64,17 @@ public final class SelftestFeature {
 
     public synchronized Optional<Api.Selftest> view(State state) {
         return report(state).map(report -> report.view(state.cluster().name(), running(state, report)));
+    }
+
+    /** Whether a self-test has made this VM and will delete it, in whichever cluster it is now. */
+    public boolean owns(Vm vm) {
+        return vm.name().startsWith(PREFIX)
+                && records.current().all(REPORT).values().stream()
+                        .flatMap(report -> report.objects().stream())
+                        .anyMatch(made -> made.kind() == SelftestReport.Kind.VM
+                                && made.name().equals(vm.name())
+                                && (made.id().isEmpty()
+                                        || made.id().equals(vm.id().value())));
     }
 
     private Optional<SelftestReport> report(State state) {

@@ -53,6 +53,7 @@ public final class BackupScheduler {
     private final BackupRecords records;
     private final RestoreTests tests;
     private final SiteBackups site;
+    private final Predicate<Vm> ofSelftest;
     private final PlanWatch plans;
     private final RepositoryChecks checks;
     private final BackupPins pins;
@@ -75,9 +76,11 @@ public final class BackupScheduler {
     }
 
     /** @param tell hears of each alarm that begins (true) or ends */
-    public BackupScheduler(RestoreTests tests, SiteBackups site, BiConsumer<Alarm, Boolean> tell) {
+    public BackupScheduler(
+            RestoreTests tests, SiteBackups site, Predicate<Vm> ofSelftest, BiConsumer<Alarm, Boolean> tell) {
         this.tests = tests;
         this.site = site;
+        this.ofSelftest = ofSelftest;
         this.tell = tell;
         tasks = tests.tasks();
         records = tasks.records();
@@ -102,13 +105,14 @@ public final class BackupScheduler {
         return List.copyOf(alarms.values());
     }
 
-    /** The VMs that should have backups: all but replicas and those of restore tests. */
+    /** The VMs that should have backups: all but replicas and those of restore tests and self-tests. */
     public List<Vm> vms(State state) {
         List<VmId> ofTests = records.all(BackupRecords.TEST).values().stream()
                 .map(RestoreTests.Remains::vm)
                 .toList();
         return state.vms().values().stream()
                 .filter(vm -> !ofTests.contains(vm.id()) && !vm.onStandby() && !DrillCopy.is(vm))
+                .filter(ofSelftest.negate())
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.manager.protection.backups;
 
+import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.availability.readiness.AdmissionControl;
 import io.holdfast.manager.availability.readiness.ReadinessDesk;
 import io.holdfast.manager.compute.customization.Customizer;
@@ -7,6 +8,7 @@ import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.storage.volumes.VolumeMaker;
 import io.holdfast.manager.storage.volumes.VolumeWorks;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /** Backups of virtual machines, their restores, and the second site. */
 public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue, BackupRoutes routes) {
@@ -18,6 +20,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue, B
             VolumeWorks works,
             ReadinessDesk readiness,
             ReplicaPlans replicas,
+            Predicate<Vm> ofSelftest,
             Path state) {
         BackupQueue queue = new BackupQueue(frame.clusters(), frame.workers(), frame.tasks());
         BackupTasks tasks = new BackupTasks(
@@ -33,7 +36,7 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue, B
         RestoreTests tests =
                 new RestoreTests(tasks, new RestoreSteps(volumes, frame.calls(), readiness, frame.workers()));
         SiteBackups site = new SiteBackups(tasks, state);
-        BackupScheduler scheduler = new BackupScheduler(tests, site, frame.alarms()::tell);
+        BackupScheduler scheduler = new BackupScheduler(tests, site, ofSelftest, frame.alarms()::tell);
         readiness.judgeBy(scheduler::readiness);
         scheduler.start(frame.workers());
         frame.alarms().add(scheduler::alarms);
