@@ -30,7 +30,11 @@ class BackupTest {
         try (TwinAgents agents = new TwinAgents()) {
             try (TestManager manager = TestManager.start(state, agents, panel)) {
                 SmallCluster.build(manager, agents, panel, 2, 1);
+                Path records = Files.createDirectories(state.resolve("failover-records"));
+                Files.writeString(records.resolve("20261229T041500Z-3fa41c02.hfr"), "signed");
                 Backup.make(Database.sqlite(state.resolve("holdfast.db")), state, backup);
+                assertThat(backup.resolve("failover-records/20261229T041500Z-3fa41c02.hfr"))
+                        .hasContent("signed");
                 assertThat(manager.get("/readiness").body().toString()).contains("backup-fresh");
             }
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup)))

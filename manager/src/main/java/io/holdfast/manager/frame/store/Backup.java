@@ -1,8 +1,10 @@
 package io.holdfast.manager.frame.store;
 
+import io.holdfast.replay.RecordFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -12,13 +14,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Copies what a manager must not lose, while it runs. The backup is a whole directory of a single manager: its
- * database, also where the source is that of a pair, and the cluster's authority and keys. Only the audit's key is left
- * out: who has the backup must not be able to forge the audit.
+ * database, also where the source is that of a pair, the cluster's authority and keys, and the records of failovers.
+ * Only the audit's key is left out: who has the backup must not be able to forge the audit.
  */
 public final class Backup {
     /** In the manager's directory; made anew by every backup that is whole. */
@@ -26,6 +29,9 @@ public final class Backup {
 
     /** The same for the backups on hosts. */
     public static final String HOST_MARK = "last-host-backup";
+
+    /** The folder with the records of failovers. Their names begin with their time. */
+    public static final String RECORDS = "failover-records";
 
     private static final Duration ANSWER_LIMIT = Duration.ofMinutes(2);
 
@@ -43,14 +49,18 @@ public final class Backup {
      */
     public static void make(Database database, Path state, Path folder)
             throws DatabaseCopy.RefusedException, IOException, SQLException {
-        copy(database, state, folder);
+        copy(database, state, folder, Long.MAX_VALUE);
         Path mark = state.resolve(MARK);
         Files.deleteIfExists(mark);
         Files.createFile(mark);
     }
 
-    /** The same without the {@link #MARK}, which tells whether a person's schedule works. */
-    public static void copy(Database database, Path state, Path folder)
+    /**
+     * The same without the {@link #MARK}, which tells whether a person's schedule works.
+     *
+     * @param recordBytes it takes the newest records that fit into so many bytes
+     */
+    public static void copy(Database database, Path state, Path folder, long recordBytes)
             throws DatabaseCopy.RefusedException, IOException, SQLException {
         Path keys = state.resolve("pki");
         if (!Files.isDirectory(keys)) {
@@ -81,7 +91,29 @@ public final class Backup {
             }
         }
         flush(folder.resolve("pki"));
+        if (Files.isDirectory(state.resolve(RECORDS))) {
+            copyRecords(state.resolve(RECORDS), Files.createDirectory(folder.resolve(RECORDS), ownFolder), recordBytes);
+        }
         flush(folder);
+    }
+
+    private static void copyRecords(Path from, Path to, long mostBytes) throws IOException {
+        long left = mostBytes;
+        for (Path file : list(from).stream()
+                .filter(each -> each.toString().endsWith(RecordFile.SUFFIX))
+                .sorted(Comparator.reverseOrder())
+                .toList()) {
+            left -= file.toFile().length();
+            if (left < 0) {
+                break;
+            }
+            try {
+                Files.copy(file, to.resolve(file.getFileName()));
+            } catch (NoSuchFileException gone) {
+                // It has just made room for a newer one.
+            }
+        }
+        flush(to);
     }
 
     /** Adds the audit's key to a backup that is going to be encrypted. */

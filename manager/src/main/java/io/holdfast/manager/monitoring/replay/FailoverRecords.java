@@ -1,5 +1,6 @@
 package io.holdfast.manager.monitoring.replay;
 
+import io.holdfast.manager.frame.store.Backup;
 import io.holdfast.protocol.file.DurableFile;
 import io.holdfast.replay.Header;
 import io.holdfast.replay.RecordFile;
@@ -62,7 +63,7 @@ public final class FailoverRecords {
 
     /** @param seed 32 secret bytes, the same on all management nodes */
     public FailoverRecords(Path state, String version, String node, byte[] seed) {
-        folder = state.resolve("failover-records");
+        folder = state.resolve(Backup.RECORDS);
         this.version = version;
         this.node = node;
         this.seed = seed.clone();

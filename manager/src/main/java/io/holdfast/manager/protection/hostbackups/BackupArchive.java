@@ -22,6 +22,9 @@ final class BackupArchive implements AutoCloseable {
     /** A full disk would stop the manager. */
     private static final long SPARE_BYTES = 128L << 20;
 
+    /** Each host keeps seven backups on its own disk. Twice this fits into the spare room. */
+    private static final long RECORD_BYTES = 32L << 20;
+
     private static final long LIMIT_MINUTES = 30;
 
     /** gpg reads the key from the first line of its input. With these options it starts no agent. */
@@ -50,7 +53,7 @@ final class BackupArchive implements AutoCloseable {
         }
         Files.createDirectory(work, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
-            Backup.copy(database, state, work.resolve("data"));
+            Backup.copy(database, state, work.resolve("data"), RECORD_BYTES);
         } catch (DatabaseCopy.RefusedException | SQLException failure) {
             throw new IOException(failure.getMessage(), failure);
         }
