@@ -158,12 +158,15 @@ final class PciDevices {
         return !spare && is(kind, ACCELERATOR) ? new Obstacle(OBSTACLE_HOST_DRIVER, driver) : uses.of(address);
     }
 
-    /** Libvirt sets the MAC address through the card's own interface, and only while that is up. */
+    /**
+     * Libvirt sets the MAC address through the card's own interface, and only while that is up. Its link is also that
+     * of its functions.
+     */
     private Obstacle parentDown(String parent) throws IOException {
         Path interfaces = all.resolve(parent).resolve("net");
         List<String> names = Sysfs.names(interfaces);
         for (String name : names) {
-            if (Sysfs.up(interfaces.resolve(name))) {
+            if (Sysfs.up(interfaces.resolve(name)) && !Sysfs.lacksLink(interfaces.resolve(name))) {
                 return Obstacle.NONE;
             }
         }

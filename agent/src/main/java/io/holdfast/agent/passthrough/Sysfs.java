@@ -70,4 +70,13 @@ final class Sysfs {
             return true;
         }
     }
+
+    static boolean lacksLink(Path networkInterface) {
+        try {
+            return text(networkInterface, "carrier").equals("0");
+        } catch (IOException down) {
+            // Linux tells it only of an interface that is up.
+            return false;
+        }
+    }
 }

@@ -188,6 +188,15 @@ class PassthroughTest {
     }
 
     @Test
+    void aFunctionIsUnusableWhileItsCardHasNoLink() throws IOException {
+        Path own = twoFunctions();
+        write(own, "carrier", "0");
+        assertThat(obstacle(FIRST)).isEqualTo("PARENT_DOWN made-up");
+        write(own, "carrier", "1");
+        assertThat(obstacle(FIRST)).isEqualTo("NONE");
+    }
+
+    @Test
     void anInterfaceThatCannotBeReadCostsOnlyItsOwnDevice() throws Exception {
         twoFunctions();
         Files.createDirectory(child(sys("bus/pci/devices/" + FIRST).toRealPath(), "net", "leaving")
