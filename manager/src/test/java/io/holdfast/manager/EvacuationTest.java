@@ -143,6 +143,40 @@ class EvacuationTest {
         assertThat(world.get("/vms/fresh").path("disks")).hasSize(2);
     }
 
+    @Test
+    void snapshotsOfADeletedVmMoveAlongAndTheirRoomComesBack() {
+        createVm("old", "");
+        snapshot("old", "before", false);
+        List<String> names = volumesOn("old");
+        world.must("DELETE", "/vms/old", "");
+        assertThat(world.get("/datastores/old/evacuation?to=shared").path("items"))
+                .hasSize(2)
+                .allMatch(item -> !item.has("blocker") && item.path("snapshots").asInt() == 1);
+        world.agents.copies.clear();
+
+        assertEmptied(begin(TO_SHARED));
+
+        assertThat(world.agents.copies)
+                .hasSize(2)
+                .allMatch(copy -> copy.getHistory().getTagsCount() == 1);
+        assertThat(world.get("/volumes/" + names.getFirst()).toString()).contains("before");
+
+        world.finish(
+                "POST",
+                "/volumes",
+                "{'datastore': 'shared', 'name': 'lean', 'copyOf': '%s'}".formatted(names.getLast()));
+        assertThat(world.agents.copies.getLast().getHistory().getTagsList()).isEmpty();
+        world.must("DELETE", "/volumes/" + names.getLast(), "");
+        world.until("its deletion", () -> !volumesOn("shared").contains(names.getLast()));
+        String disk = "{'datastore': 'shared', 'volume': '%s'}".formatted(names.getFirst());
+        world.must(
+                "POST",
+                "/vms",
+                "{'name': 'heir', 'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [%s]}".formatted(disk));
+        world.finish("DELETE", "/vms/heir/snapshots/before", "");
+        assertThat(world.get("/volumes").toString()).doesNotContain("before");
+    }
+
     /** The guest's drive would never find the ISO that has taken the place of this one. */
     @Test
     void theOldCopyOfAnIsoDoesNotMoveAgain() {
