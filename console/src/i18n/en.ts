@@ -218,7 +218,7 @@ export const en = {
     datastore: "Datastore",
     size: "Size",
     creating: "Being made",
-    copiedBack: "Being copied back while its VM runs",
+    copiedBack: "Copied only while its VM runs",
     ready: "Ready",
     deleting: "Being deleted",
     upload: "Upload an image",

@@ -219,7 +219,7 @@ export const zh: Texts = {
     datastore: "数据存储",
     size: "大小",
     creating: "创建中",
-    copiedBack: "随虚拟机运行拷回中",
+    copiedBack: "仅在虚拟机运行时复制",
     ready: "就绪",
     deleting: "删除中",
     upload: "上传镜像",

@@ -159,12 +159,31 @@ class TemplatesTest {
                 .allMatch(Disk::getOverImage);
         assertThat(get("/volumes/b-disk0").path("stage").asText()).isEqualTo("creating");
         assertThat(get("/vms/b").toString()).doesNotContain("vm-reads-backup");
-        send(409, "POST", "/vms/b/snapshots", "{'name': 'early'}");
+        assertThat(send(409, "POST", "/vms/b/snapshots", "{'name': 'early'}").toString())
+                .contains("reject-volume-copying");
         send(204, "DELETE", "/volumes/golden", "");
 
         agents.finishSlowWork();
         awaitVolumes();
         assertThat(agents.filled).containsAll(made.path("disks").findValuesAsText("volume"));
+    }
+
+    @Test
+    void theUnfinishedCopyOfADeletedVmGoesOnUnderAnother() {
+        template("");
+        agents.slow = Command::hasFillOverlay;
+        send(201, "POST", "/vms", "{'name': 'b', 'template': 'golden', 'copyWhileRunning': true}");
+        await().until(() -> get("/volumes/b-disk0").at("/progress/usable").asBoolean());
+        send(204, "DELETE", "/vms/b", "");
+
+        send(201, "POST", "/vms", """
+                {'name': 'heir', 'cpuCores': 1, 'memoryBytes': 67108864,
+                 'disks': [{'datastore': 'shared', 'volume': 'b-disk0'}]}""");
+        start("heir");
+        assertThat(agents.replication.guests.getLast().getDisks(0).getOverImage())
+                .isTrue();
+        agents.finishSlowWork();
+        await().until(() -> get("/volumes/b-disk0").path("stage").asText().equals("ready"));
     }
 
     @Test

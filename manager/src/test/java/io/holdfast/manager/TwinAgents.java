@@ -106,6 +106,9 @@ final class TwinAgents implements AutoCloseable {
     final List<CopyVolume> copies = new CopyOnWriteArrayList<>();
     /** The overlays whose images a run has copied. */
     final List<String> filled = new CopyOnWriteArrayList<>();
+
+    /** The files that were made as overlays of an image. */
+    final List<String> overlays = new CopyOnWriteArrayList<>();
     /** The directories have reflinks. */
     volatile boolean sharesBlocks;
 

@@ -453,6 +453,7 @@ final class TwinHost {
                 share(volume.getShared(), volume.getFile(), result);
                 if (volume.getMayOverlay() && !world.sharesBlocks) {
                     result.getDiskContentBuilder().setOtherFile("its image");
+                    world.overlays.add(volume.getFile());
                 }
                 if (volume.getRaw() && result.hasDiskContent()) {
                     result.getDiskContentBuilder().setFormat("raw");
@@ -532,7 +533,7 @@ final class TwinHost {
     }
 
     /** What lies there is told by the volume's name; an ordinary one is a raw disk with a system, as large as said. */
-    private static void look(Disk disk, CommandResult.Builder result) {
+    private void look(Disk disk, CommandResult.Builder result) {
         String volume = disk.getVolume();
         long size = volume.startsWith("terabyte") ? 1L << 40 : Math.clamp(disk.getSizeBytes(), 1 << 20, 1L << 40);
         DiskContent.Builder content =
@@ -544,6 +545,9 @@ final class TwinHost {
             case "overlay" -> content.setFormat("qcow2").setOtherFile("base.qcow2");
             case "blank" -> content.setBootRecord(false);
             default -> {}
+        }
+        if (world.overlays.contains(volume) && !world.filled.contains(volume)) {
+            content.setFormat("qcow2").setOtherFile("its image");
         }
         if (volume.startsWith("old-disk0-")) {
             content.setFormat("qcow2");

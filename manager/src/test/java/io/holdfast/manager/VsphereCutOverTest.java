@@ -49,7 +49,7 @@ class VsphereCutOverTest extends VsphereRig {
         assertThat(disk.getCertificate()).contains("BEGIN CERTIFICATE");
         assertThat(manager.get("/vms/web").body().toString()).contains("virtio-scsi", "e1000e");
         assertThat(manager.post("/vms/web/snapshots", "{\"name\": \"early\"}").code())
-                .isEqualTo("reject-volume-unfinished");
+                .isEqualTo("reject-volume-copying");
         manager.post(IMPORT + "/actions/cancel", "");
         restart();
         assertThat(until(IMPORT, "/step", "copy-behind")).contains("running");

@@ -9,6 +9,8 @@ public final class LiveMigration {
     public static boolean allowed(Api.Vm vm) {
         return vm.liveMigration()
                 && vm.devices().isEmpty()
+                && !vm.hardware().diskBus().equals("lsi")
+                && !vm.hardware().diskBuses().containsValue("lsi")
                 && vm.disks().stream().noneMatch(LiveMigration::shared);
     }
 

@@ -132,7 +132,7 @@ public final class TemplateCommands implements Runnable {
             @Mixin VmFirmware state,
             @Mixin EncryptionOption encryption,
             @Mixin VmGuest guest,
-            @Mixin VmStart then) {
+            @Mixin ImageVmStart then) {
         if (guest.image != null) {
             throw root.wrong("the VM gets the disks of the template; leave out --image");
         }

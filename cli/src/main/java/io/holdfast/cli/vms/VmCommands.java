@@ -115,7 +115,7 @@ public final class VmCommands implements Runnable {
             @Mixin VmFirmware state,
             @Mixin EncryptionOption encryption,
             @Mixin VmGuest guest,
-            @Mixin VmStart then) {
+            @Mixin ImageVmStart then) {
         Api.OperatingSystem os = OperatingSystems.defaults(root, system, guest.image);
         String firmware = chosenFirmware == null ? os.firmware() : chosenFirmware;
         Api.NewVm body = naming.body(name)

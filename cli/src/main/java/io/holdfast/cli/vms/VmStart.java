@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
-import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Waiting;
 import io.holdfast.cli.command.Session;
@@ -22,11 +21,6 @@ public final class VmStart {
     boolean start;
 
     @Option(
-            names = "--start-at-once",
-            description = "Start it in seconds, and copy its template or image while it runs")
-    boolean atOnce;
-
-    @Option(
             names = "--on",
             paramLabel = "HOST",
             description = "Prefer this host; may be repeated. Makes the rule NAME-hosts, see: rule hosts --help")
@@ -39,10 +33,7 @@ public final class VmStart {
 
     /** Makes the VM, and does the rest. */
     public int create(Session session, Api.NewVm body) {
-        return follow(
-                session,
-                session.api()
-                        .post("/vms", body.copyWhileRunning(Given.flag(atOnce)).json()));
+        return follow(session, session.api().post("/vms", body.json()));
     }
 
     /** @param created the VM as the API has answered */
@@ -55,7 +46,7 @@ public final class VmStart {
             hosts.forEach(host -> rule.withArray("hosts").addObject().put("host", host));
             session.api().putNew(ApiClient.path("clusters", vm.cluster().id(), "rules", name + "-hosts"), rule);
         }
-        if (!start && !atOnce) {
+        if (!start) {
             return session.done(created, "vm.created", name);
         }
         String path = ApiClient.path("vms", vm.id());

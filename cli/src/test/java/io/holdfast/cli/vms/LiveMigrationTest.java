@@ -18,6 +18,12 @@ class LiveMigrationTest {
     }
 
     @Test
+    void aDiskOnLsiRulesItOut() {
+        assertThat(LiveMigration.allowed(with(new Api.Disk()).hardware(new Api.Hardware().diskBus("lsi"))))
+                .isFalse();
+    }
+
+    @Test
     void aSharedDiskRulesItOutAndTheDiskOfAnOlderManagerDoesNot() {
         assertThat(LiveMigration.allowed(with(new Api.Disk().sharing("multi-writer"))))
                 .isFalse();

@@ -183,14 +183,7 @@ public final class VmConditions {
     }
 
     private static @Nullable Rejected unfinished(StepDraft turn, @Nullable Volume volume) {
-        return volume == null
-                ? null
-                : Rejected.reject(
-                        Rejected.Code.NOT_NOW,
-                        "volume",
-                        Refusal.REJECT_VOLUME_UNFINISHED,
-                        volume.name(),
-                        turn.name(volume.datastore()));
+        return volume == null ? null : UnfinishedDisks.refusal(turn, volume);
     }
 
     private static @Nullable Rejected rawDisk(Question asked) {

@@ -1,5 +1,6 @@
 package io.holdfast.core.decision.placement;
 
+import io.holdfast.core.Rejected;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -7,6 +8,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.recovery.Waiting;
+import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeIdentity;
@@ -47,6 +49,16 @@ public final class UnfinishedDisks {
             }
         }
         return halfReverted(turn, vm);
+    }
+
+    /** For work that needs the whole volume. One that a guest has written to must not be called broken. */
+    public static Rejected refusal(StepDraft turn, Volume volume) {
+        return Rejected.reject(
+                Rejected.Code.NOT_NOW,
+                "volume",
+                volume.readsBackup() ? Refusal.REJECT_VOLUME_COPYING : Refusal.REJECT_VOLUME_UNFINISHED,
+                volume.name(),
+                turn.name(volume.datastore()));
     }
 
     /** The first of these disks that still needs its backup; null: none does. */

@@ -413,11 +413,6 @@ final class VolumeRequests {
     }
 
     static Rejected unfinished(StepDraft turn, Volume volume) {
-        return reject(
-                Rejected.Code.NOT_NOW,
-                "volume",
-                Refusal.REJECT_VOLUME_UNFINISHED,
-                volume.name(),
-                turn.name(volume.datastore()));
+        return UnfinishedDisks.refusal(turn, volume);
     }
 }

@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.link.HostCalls;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
@@ -94,6 +95,13 @@ public final class DiskLook {
         Datastore datastore = state.datastores().get(disk.datastore());
         if (datastore == null) {
             return disk; // The core refuses it.
+        }
+        for (Volume volume : state.volumes().values()) {
+            // Its file needs its image, which its host finds by itself. The copy goes on under this VM.
+            if (volume.source() instanceof Volume.Source.ImageOverlay && volume.is(disk)) {
+                long size = volume.sizeBytes();
+                return new Disk(disk.id(), disk.datastore(), disk.volume(), size, disk.readOnly(), volume.format());
+            }
         }
         boolean grows = beforeStart
                 && !disk.readOnly()
