@@ -29,7 +29,12 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
     >
       <p>{t("vmAction.exportMeans")}</p>
       <p style={{ marginTop: 12 }}>{t("vmAction.exportLacks")}</p>
-      <Checkbox style={{ marginTop: 12 }} checked={withTpm} disabled={!isAdministrator} onChange={({ target }) => setWithTpm(target.checked)}>
+      <Checkbox
+        style={{ marginTop: 12 }}
+        checked={withTpm}
+        disabled={!isAdministrator}
+        onChange={({ target }) => setWithTpm(target.checked)}
+      >
         {t("vmAction.exportTpm")}
       </Checkbox>
       {vm.encryption ? (

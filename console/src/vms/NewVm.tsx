@@ -396,7 +396,12 @@ function NewVmForm({ folder, cluster, deployed, onClose }: Place & { deployed?: 
             <Checkbox>{words.t("vmPage.startNow")}</Checkbox>
           </Form.Item>
           {isStarted && chosen && volumeKind(chosen) !== "disc" ? (
-            <Form.Item name="copyWhileRunning" valuePropName="checked" extra={words.t("newVm.atOnceHint")} preserve={false}>
+            <Form.Item
+              name="copyWhileRunning"
+              valuePropName="checked"
+              extra={words.t("newVm.atOnceHint")}
+              preserve={false}
+            >
               <Checkbox>{words.t("newVm.atOnce")}</Checkbox>
             </Form.Item>
           ) : null}
