@@ -49,7 +49,7 @@ class Arm64RoutesTest extends BackupRoutesRig {
         assertThat(started.getFirst().getUefi()).isTrue();
         assertThat(send(422, "PATCH", "/vms/app", "{'hardware': {'diskBus': 'sata'}}")
                         .toString())
-                .contains("has no SATA");
+                .contains("has only virtio disks");
 
         String backup = ended(
                 send(202, "POST", "/vms/app/backups", "{'repository': 'nas'}")

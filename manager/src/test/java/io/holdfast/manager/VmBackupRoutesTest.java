@@ -92,7 +92,7 @@ class VmBackupRoutesTest extends BackupRoutesRig {
         String other = manager.get("/vms/copy").body().at("/host/name").asText().equals("host1") ? "host2" : "host1";
         assertThat(send(409, "POST", "/vms/copy/actions/move", "{'host': '" + other + "'}")
                         .toString())
-                .contains("copied back");
+                .contains("still being copied");
         assertThat(servedAtNextStart().getFirst().getRepository().getPassword()).isEqualTo(TwinRepository.PASSWORD);
 
         manager.close();
