@@ -124,6 +124,9 @@ class ClusterLoopTest {
                     if (method.getName().equals("commit")) {
                         return commit((Transaction) arguments[0]);
                     }
+                    if (method.getName().equals("clusters")) {
+                        return List.of(stored.cluster().id());
+                    }
                     return method.getName().equals("load") ? stored : null;
                 });
     }

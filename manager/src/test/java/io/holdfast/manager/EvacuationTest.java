@@ -147,7 +147,8 @@ class EvacuationTest {
     void snapshotsOfADeletedVmMoveAlongAndTheirRoomComesBack() {
         createVm("old", "");
         snapshot("old", "before", false);
-        List<String> names = volumesOn("old");
+        // A played host takes only the first disk of this VM for a QCOW2.
+        List<String> names = volumesOn("old").stream().sorted().toList();
         world.must("DELETE", "/vms/old", "");
         assertThat(world.get("/datastores/old/evacuation?to=shared").path("items"))
                 .hasSize(2)

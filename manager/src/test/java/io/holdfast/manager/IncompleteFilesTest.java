@@ -356,13 +356,20 @@ class IncompleteFilesTest {
         }
         JsonNode before = settings(path);
         assertThat(before.path("nics")).hasSize(2);
-        assertThat(type("vm export %s @%1$s.ova".formatted(name)).out()).contains("lacks the keys in the TPM");
+        assertThat(type("vm export %s @%1$s-plain.ova".formatted(name)).toString().contains("lacks the keys in the TPM"))
+                .isEqualTo(hardware.contains("--tpm"));
+        taken("vm export %s @%1$s.ova --with-tpm".formatted(name));
         taken("vm delete " + name + " --disks");
         // The played host exports a disk without a boot record.
         shell("mkdir %s; cd %1$s; tar -xf ../%1$s.ova; rm *.mf; cp ../a.vmdk %1$s-disk0.vmdk".formatted(name));
+        if (hardware.contains("--firmware")) {
+            // And a firmware of one sector.
+            shell("qemu-img create -f vmdk -o subformat=streamOptimized %s/%1$s.firmware 8M".formatted(name));
+        }
 
         Said said = type("import @" + name);
 
+        assertThat(said.code()).as("%s", said).isZero();
         assertThat(said.out())
                 .as("%s", said)
                 .contains("lacks the original's power schedule")
