@@ -167,11 +167,11 @@ class VolumeTest {
         world.run(1000);
 
         Request snapshot = new Request.AddSnapshot(new SnapshotId("s"), VM, "s");
-        assertThat(ask(snapshot)).isEqualTo(Refusal.REJECT_VOLUME_UNFINISHED);
+        assertThat(ask(snapshot)).isEqualTo(Refusal.REJECT_VOLUME_COPYING);
         Volume.Source.Copy from = new Volume.Source.Copy(STORE, "disk-1", DiskFormat.QCOW2);
         var mirror = new Volume.Source.Mirror(VM, world.placement(1).run(), from, Volume.Source.Mirror.Step.COPY, "");
         assertThat(ask(new Request.AddVolume(copy("moved", "").madeOf(mirror))))
-                .isEqualTo(Refusal.REJECT_VOLUME_UNFINISHED);
+                .isEqualTo(Refusal.REJECT_VOLUME_COPYING);
         assertThat(ask(new Request.ChangeVm(world.state.vms().get(VM)))).isNull();
         assertThat(ask(new Request.PlugDisk(VM, new Disk("d1", STORE, "other-1", 1 << 20, false))))
                 .isNull();
@@ -180,8 +180,8 @@ class VolumeTest {
                 .isNull();
         assertThat(ask(new Request.PlugDisk(VM, disk)))
                 .as("without its backup")
-                .isEqualTo(Refusal.REJECT_VOLUME_UNFINISHED);
-        assertThat(ask(new Request.AddVolume(copy("clone", "disk-1")))).isEqualTo(Refusal.REJECT_VOLUME_UNFINISHED);
+                .isEqualTo(Refusal.REJECT_VOLUME_COPYING);
+        assertThat(ask(new Request.AddVolume(copy("clone", "disk-1")))).isEqualTo(Refusal.REJECT_VOLUME_COPYING);
         assertThat(ask(finished("disk"))).isNull();
         assertThat(ask(new Request.OpenOverlay(overlay.id())))
                 .as("a former leader")

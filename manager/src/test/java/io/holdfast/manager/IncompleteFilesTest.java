@@ -362,10 +362,6 @@ class IncompleteFilesTest {
         taken("vm delete " + name + " --disks");
         // The played host exports a disk without a boot record.
         shell("mkdir %s; cd %1$s; tar -xf ../%1$s.ova; rm *.mf; cp ../a.vmdk %1$s-disk0.vmdk".formatted(name));
-        if (hardware.contains("--firmware")) {
-            // And a firmware of one sector.
-            shell("qemu-img create -f vmdk -o subformat=streamOptimized %s/%1$s.firmware 8M".formatted(name));
-        }
 
         Said said = type("import @" + name);
 

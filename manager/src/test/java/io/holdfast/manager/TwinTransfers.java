@@ -133,7 +133,7 @@ final class TwinTransfers {
         result.setOutcome(Outcome.DONE)
                 .getDiskContentBuilder()
                 .setFormat(file.contains("debian") ? "raw" : "qcow2")
-                .setSizeBytes(1 << 20)
+                .setSizeBytes(file.contains("-firmware") ? 8 << 20 : 1 << 20)
                 .setBootRecord(true);
         TwinHost.share(asked.getShared(), file, result);
         // A volume that is named after a reason is refused for it.
