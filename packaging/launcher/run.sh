@@ -56,6 +56,7 @@ train() {
   cache=$HOLDFAST_HOME/$module/target/holdfast-$module.aot
   # Java takes the cache of a checkout that was copied, and then refuses the classes of a sealed package.
   if [ ! "$cache" -nt "$(module_jar "$module")" ] || [ ! "$cache" -nt "$JAVA_HOME/release" ] ||
+    [ ! "$cache" -nt "$HOLDFAST_HOME/$module/src/main/dist/$script" ] ||
     [ "$(cat "$cache.made-in" 2>/dev/null)" != "$HOLDFAST_HOME" ]; then
     rm -f "$cache"
     echo "$HOLDFAST_HOME" >"$cache.made-in"

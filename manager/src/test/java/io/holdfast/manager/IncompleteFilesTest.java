@@ -356,7 +356,9 @@ class IncompleteFilesTest {
         }
         JsonNode before = settings(path);
         assertThat(before.path("nics")).hasSize(2);
-        assertThat(type("vm export %s @%1$s-plain.ova".formatted(name)).toString().contains("lacks the keys in the TPM"))
+        assertThat(type("vm export %s @%1$s-plain.ova".formatted(name))
+                        .toString()
+                        .contains("lacks the keys in the TPM"))
                 .isEqualTo(hardware.contains("--tpm"));
         taken("vm export %s @%1$s.ova --with-tpm".formatted(name));
         taken("vm delete " + name + " --disks");
