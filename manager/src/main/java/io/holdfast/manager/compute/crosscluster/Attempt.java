@@ -20,10 +20,8 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
-import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.commit.Commits;
 import io.holdfast.manager.frame.engine.Answer;
-import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.frame.engine.Submission;
 import io.holdfast.manager.frame.link.HostCalls;
 import io.holdfast.manager.frame.problem.ProblemException;
@@ -50,75 +48,37 @@ import java.util.stream.Collectors;
  * One try to take the VMs of an order to another cluster: it copies, shuts the guests down, copies the rest, and hands
  * all VMs over at once.
  */
-final class Attempt implements CopyAttempt, DiskTransfer.Watch {
-    static final Duration LOOK = Duration.ofMillis(200);
-
-    /** For what ends by itself, such as a live migration or a new leader's first reports. */
-    static final Duration PATIENCE = Duration.ofMinutes(2);
-
+final class Attempt extends CopyAttempt {
     /** The guest is down meanwhile, and could run in its own cluster. */
     private static final Duration HAND_OVER_PATIENCE = Duration.ofSeconds(20);
 
     /** Both hosts speak every second. Only the preparation of a large encrypted volume takes long, before any stop. */
     private static final Duration SILENCE_WHILE_DOWN = Duration.ofMinutes(1);
 
-    static final Duration SILENCE = Duration.ofHours(6);
-
     /** After a longer round the guest has written enough for another one. */
     private static final Duration SHORT_ROUND = Duration.ofSeconds(20);
 
     private static final int MOST_ROUNDS = 5;
 
-    private final String id;
-    private final Frame frame;
-    private final Preflight preflight;
-    private final VolumesFeature volumes;
-    private final Task task;
-    private final Order order;
-    private final ClusterLoop source;
-    private final ClusterLoop target;
-    private final long epoch;
     private final Map<VmId, List<DiskTransfer>> transfers = new ConcurrentHashMap<>();
 
     /** The snapshots that the copies of each VM hold. */
     private final Map<VmId, List<SnapshotId>> copied = new ConcurrentHashMap<>();
 
-    private volatile Progress progress = Progress.running(TaskText.PREPARING.of());
-    private volatile long heardNanos;
     private volatile boolean copies;
     private volatile boolean stoppedGuest;
-    private long doneBytes;
-    private long wholeBytes;
 
     Attempt(Preflight preflight, VolumesFeature volumes, Task task) {
-        this.preflight = preflight;
-        this.volumes = volumes;
-        this.task = task;
-        frame = preflight.frame();
-        id = task.id() + "/" + UUID.randomUUID();
-        order = Order.of(task);
-        source = frame.tasks().loop(task);
-        target = preflight.target(order);
-        epoch = source.state().epoch();
+        super(preflight, volumes, task);
     }
 
     @Override
-    public String id() {
-        return id;
-    }
-
-    @Override
-    public Progress progress() {
-        return progress;
-    }
-
-    @Override
-    public boolean stoppedGuest() {
+    boolean stoppedGuest() {
         return stoppedGuest;
     }
 
     @Override
-    public void run() throws InterruptedException {
+    void run() throws InterruptedException {
         begin();
         // Those that are off go first, so that no guest is down while whole disks are copied.
         List<VmId> running = order.vms().stream().filter(this::isToRun).toList();
@@ -396,16 +356,9 @@ final class Attempt implements CopyAttempt, DiskTransfer.Watch {
     }
 
     private void requireWanted() {
-        if (!frame.tasks().leadsIn(epoch) || CrossClusterTasks.isCancelled(frame, task)) {
+        if (!isWanted()) {
             throw TaskText.OVERTAKEN.refusal();
         }
-    }
-
-    @Override
-    public void advanced(long offset) {
-        heardNanos = frame.workers().nanos();
-        progress = progress.at(doneBytes + offset, wholeBytes);
-        check();
     }
 
     /** Any thread may ask. A cancellation removes the departure. */
@@ -426,7 +379,7 @@ final class Attempt implements CopyAttempt, DiskTransfer.Watch {
 
     /** The copy then finds the reason by {@link #check}. */
     @Override
-    public void breakOffIfDue() {
+    void breakOffIfDue() {
         try {
             if (copies) {
                 check();
@@ -441,10 +394,6 @@ final class Attempt implements CopyAttempt, DiskTransfer.Watch {
             return vm;
         }
         throw TaskText.GONE.refusal(task.subject().name());
-    }
-
-    private boolean waited(long sinceNanos, Duration limit) {
-        return frame.workers().nanos() - sinceNanos > limit.toNanos();
     }
 
     @Override

@@ -4,10 +4,8 @@ import io.holdfast.core.State;
 import io.holdfast.core.crosscluster.DiskCopy;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
-import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.commit.Commits;
 import io.holdfast.manager.frame.engine.Answer;
-import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.frame.engine.Submission;
 import io.holdfast.manager.frame.link.HostCalls;
 import io.holdfast.manager.frame.problem.ProblemException;
@@ -20,60 +18,27 @@ import io.holdfast.manager.storage.volumes.VolumesFeature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One try to take a template to another cluster. It can be deployed in its own cluster until the hand-over. */
-final class TemplateAttempt implements CopyAttempt, DiskTransfer.Watch {
-    private final String id;
-    private final Frame frame;
-    private final Preflight preflight;
-    private final VolumesFeature volumes;
-    private final Task task;
-    private final Order order;
-    private final ClusterLoop source;
-    private final ClusterLoop target;
-    private final long epoch;
+final class TemplateAttempt extends CopyAttempt {
     private final List<DiskTransfer> transfers = new CopyOnWriteArrayList<>();
 
-    private volatile Progress progress = Progress.running(TaskText.PREPARING.of());
-    private volatile long heardNanos;
     private volatile @Nullable ProblemException brokenOff;
-    private long doneBytes;
-    private long wholeBytes;
 
     TemplateAttempt(Preflight preflight, VolumesFeature volumes, Task task) {
-        this.preflight = preflight;
-        this.volumes = volumes;
-        this.task = task;
-        frame = preflight.frame();
-        id = task.id() + "/" + UUID.randomUUID();
-        order = Order.of(task);
-        source = frame.tasks().loop(task);
-        target = preflight.target(order);
-        epoch = source.state().epoch();
-        heardNanos = frame.workers().nanos();
+        super(preflight, volumes, task);
     }
 
     @Override
-    public String id() {
-        return id;
-    }
-
-    @Override
-    public Progress progress() {
-        return progress;
-    }
-
-    @Override
-    public boolean stoppedGuest() {
+    boolean stoppedGuest() {
         return false;
     }
 
     @Override
-    public void run() throws InterruptedException {
+    void run() throws InterruptedException {
         TemplatePlan plan = patiently(this::plan);
         Commits.store(target, task.actor(), "AddVolume", Preflight.addVolumes(plan.copies()));
         wholeBytes = plan.copies().stream()
@@ -128,20 +93,13 @@ final class TemplateAttempt implements CopyAttempt, DiskTransfer.Watch {
             try {
                 return step.get();
             } catch (ProblemException refused) {
-                if (Commits.undecided(refused) || frame.workers().nanos() - since > Attempt.PATIENCE.toNanos()) {
+                if (Commits.undecided(refused) || waited(since, PATIENCE)) {
                     throw refused;
                 }
                 progress = Progress.waiting(Words.of(refused));
-                frame.workers().sleep(Attempt.LOOK.multipliedBy(5));
+                frame.workers().sleep(LOOK.multipliedBy(5));
             }
         }
-    }
-
-    @Override
-    public void advanced(long offset) {
-        heardNanos = frame.workers().nanos();
-        progress = progress.at(doneBytes + offset, wholeBytes);
-        check();
     }
 
     @Override
@@ -152,11 +110,11 @@ final class TemplateAttempt implements CopyAttempt, DiskTransfer.Watch {
     }
 
     @Override
-    public void breakOffIfDue() {
-        if (!frame.tasks().leadsIn(epoch) || CrossClusterTasks.isCancelled(frame, task)) {
+    void breakOffIfDue() {
+        if (!isWanted()) {
             brokenOff = TaskText.OVERTAKEN.refusal();
-        } else if (frame.workers().nanos() - heardNanos > Attempt.SILENCE.toNanos()) {
-            brokenOff = CrossClusterText.COPY_STALLED.refusal(Attempt.SILENCE.toMinutes());
+        } else if (waited(heardNanos, SILENCE)) {
+            brokenOff = CrossClusterText.COPY_STALLED.refusal(SILENCE.toMinutes());
         }
         if (brokenOff != null) {
             close();
