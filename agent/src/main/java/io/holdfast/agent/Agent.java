@@ -133,7 +133,9 @@ public final class Agent implements ManagerLink.Receiver, Leases.Listener, LibVi
     private final ExecutorService mailWorkers = Workers.bounded("mail", 4);
     private final ExecutorService probeWorkers = Workers.bounded("probe", 16);
     private final ExecutorService guestWorkers = Workers.bounded("guest-probe", 32);
-    private final ExecutorService migrationWorkers = Workers.bounded("migration", 4);
+    /** Each of up to eight moves holds one, and so does the settling of one that has ended. */
+    private final ExecutorService migrationWorkers = Workers.bounded("migration", 16);
+
     private final Leases leases;
     private final RunEnds ends;
     private final Adoption adoption;

@@ -31,7 +31,7 @@ final class MigrationPort implements PeerTunnels, Measurements.Way {
     private final AgentConfiguration configuration;
     private final OwnCertificate certificate;
     private final ChangeTracking tracking;
-    private final ExecutorService workers = Workers.bounded("peer", 8);
+    private final ExecutorService workers = Workers.bounded("peer", 16);
     private volatile @Nullable PeerClient tunnels;
     private volatile @Nullable PeerServer listening;
 

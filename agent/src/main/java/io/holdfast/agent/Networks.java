@@ -44,6 +44,7 @@ final class Networks {
     private final PeerWatch peers;
     private final Links links = new Links();
     private final Bridges bridges;
+    private final HardwareLook hardware;
     private final Map<String, Long> faultSince = new HashMap<>();
 
     Networks(
@@ -58,6 +59,7 @@ final class Networks {
             Runnable changed) {
         this.welcomes = welcomes;
         this.switches = switches;
+        this.hardware = hardware;
         bridges = new Bridges(hardware::hasAddress);
         management = new ManagementInterfaces(managers::addresses);
         peers = new PeerWatch(hostId, () -> welcomes.last().getPeersList(), System::nanoTime);
@@ -94,6 +96,7 @@ final class Networks {
         Networking.Builder all = Networking.newBuilder()
                 .addAllTaps(taps.statuses())
                 .setAddress(management.address())
+                .addAllLinkSpeeds(hardware.speeds())
                 .addAllPeers(peers.reaches());
         for (Network network : welcome.getNetworksList()) {
             if (network.getBridge().startsWith(DomainXml.PORT_GROUP_PREFIX)) {

@@ -66,7 +66,7 @@ class HomeTest {
     void aWitnessedGuestGoesOnlyToAHostWithTheSiteLease() {
         site.done(new SiteRequest.SetWitnessed(PLAN, 1, true));
         var without = world.placement(1).host();
-        Networking told = new Networking(List.of(), List.of(), "", List.of(), List.of(PLAN + "/1"));
+        Networking told = new Networking(List.of(), List.of(), "", List.of(), List.of(PLAN + "/1"), List.of());
         world.told = (host, report) -> host.equals(without) ? Told.networking(report, told) : report;
         world.run(1000);
         site.host().end(VM, EndCause.CRASHED);

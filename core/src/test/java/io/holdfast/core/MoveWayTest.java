@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.holdfast.core.health.HostHardware;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.movement.MoveWay;
+import io.holdfast.core.network.LinkSpeed;
+import io.holdfast.core.network.Networking;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.settings.MoveSettings;
 import io.holdfast.core.text.Message;
@@ -12,6 +15,8 @@ import io.holdfast.core.text.Refusal;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A live move takes the network for moves where both hosts are in it. */
 class MoveWayTest {
@@ -44,6 +49,37 @@ class MoveWayTest {
     void hostOutsideTakesTheManagementNetworkAndTheCheckTells() {
         assertThat(move(Set.of(World.host(2))).address()).isEqualTo("10.77.1.12");
         assertThat(Told.findings(world)).contains(Finding.MOVE_NETWORK_MISSING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true, 2", "10000, true, 2", "25000, true, 5", "100000, true, 8", "100000, false, 2"})
+    void aHostIsEmptiedByAsManyMovesAsTheirLinkCarries(int megabits, boolean answers, int expected) {
+        World large = new World(2).withVms(20);
+        Told.set(large, settings -> settings.withMoves(new MoveSettings("10.0.9.0/24", 8, 500)));
+        large.told = (host, report) -> {
+            String own = "10.0.9." + host.value().substring(4);
+            List<LinkSpeed> links = List.of(new LinkSpeed("10.0.8.1", 200_000), new LinkSpeed(own, megabits));
+            Networking told = new Networking(List.of(), List.of(), "", List.of(), List.of(), links);
+            return Told.hardware(report, new HostHardware(List.of(own), 0, 0, List.of(), told, List.of(), false));
+        };
+        if (!answers) {
+            large.feed(new Event.MoveFellBack(large.now(), World.host(1), "no route"));
+        }
+        large.run(1000);
+        large.on(1)
+                .forEach(vm -> assertThat(large.request(new Request.MoveVm(vm, World.host(2), true)))
+                        .isNull());
+        long most = 0;
+        for (int step = 0; step < 6000 && !large.on(1).isEmpty(); step++) {
+            most = Math.max(
+                    most,
+                    large.state.placements().values().stream()
+                            .filter(Placement::migrating)
+                            .count());
+            large.run(10);
+        }
+        assertThat(large.on(1)).isEmpty();
+        assertThat(most).isEqualTo(expected);
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.holdfast.core.decision.movement.MigrationPlanning;
+import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.inventory.AdminState;
 import io.holdfast.core.inventory.ClusterSettings;
 import io.holdfast.core.inventory.HaSettings;
@@ -107,7 +107,7 @@ class MovementsTest {
                     .count());
         }
         assertThat(world.on(1)).isEmpty();
-        assertThat(most).isEqualTo(MigrationPlanning.PER_HOST);
+        assertThat(most).isEqualTo(MoveWays.FEWEST_AT_ONCE);
         assertThat(world.sent(Command.StopVm.class)).as("none was down").isEmpty();
         world.run(20_000);
         assertThat(world.on(1)).as("stays while in maintenance").isEmpty();

@@ -4,6 +4,7 @@ import io.holdfast.agent.rule.MemoryErrors;
 import io.holdfast.agent.system.Machine;
 import io.holdfast.protocol.agent.BondPause;
 import io.holdfast.protocol.agent.HostHardware;
+import io.holdfast.protocol.agent.LinkSpeed;
 import io.holdfast.protocol.agent.Report;
 import java.io.File;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class HardwareLook {
     private static final Logger LOG = LoggerFactory.getLogger(HardwareLook.class);
     private static final long PERIOD_NANOS = 5_000_000_000L;
+    private static final String LOWER = "lower_";
 
     private final Path sys;
     private final LongSupplier nanos;
@@ -39,6 +42,7 @@ public final class HardwareLook {
     private final AtomicBoolean reading = new AtomicBoolean();
     private volatile HostHardware seen = HostHardware.getDefaultInstance();
     private volatile Set<String> withAddress = Set.of();
+    private volatile List<LinkSpeed> speeds = List.of();
     private volatile long readNanos;
     private MemoryErrors errors = MemoryErrors.UNKNOWN;
 
@@ -59,6 +63,10 @@ public final class HardwareLook {
             reader.execute(this::read);
         }
         report.setHardware(seen);
+    }
+
+    public List<LinkSpeed> speeds() {
+        return speeds;
     }
 
     /** The host has an address of its own on this interface, whether that has a link or not. */
@@ -93,6 +101,7 @@ public final class HardwareLook {
     private void addresses(HostHardware.Builder hardware) throws SocketException {
         Set<String> all = new TreeSet<>();
         Set<String> cards = new TreeSet<>();
+        List<LinkSpeed> links = new ArrayList<>();
         for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
             if (card.inetAddresses().anyMatch(address -> !address.isLinkLocalAddress())) {
                 cards.add(card.getName());
@@ -103,10 +112,33 @@ public final class HardwareLook {
                     .toList();
             if (!its.isEmpty() && !card.isLoopback() && card.isUp()) {
                 all.addAll(its);
+                megabits(card.getName())
+                        .ifPresent(speed -> its.forEach(address -> links.add(LinkSpeed.newBuilder()
+                                .setAddress(address)
+                                .setMegabits(speed)
+                                .build())));
             }
         }
         withAddress = cards;
+        speeds = List.copyOf(links);
         hardware.clearAddresses().addAllAddresses(all);
+    }
+
+    /** Of the slowest card with a link under an interface. The speeds of bridges, bonds and taps promise too much. */
+    OptionalInt megabits(String name) {
+        Path folder = sys.resolve("class/net").resolve(name);
+        if (!Files.exists(folder.resolve("device"))) {
+            return folders("class/net/" + name, LOWER + ".+").stream()
+                    .map(lower -> lower.toFile().getName().substring(LOWER.length()))
+                    .flatMapToInt(lower -> megabits(lower).stream())
+                    .min();
+        }
+        try {
+            long speed = number(folder, "speed");
+            return speed > 0 ? OptionalInt.of((int) speed) : OptionalInt.empty();
+        } catch (IOException | NumberFormatException noLink) {
+            return OptionalInt.empty();
+        }
     }
 
     private void memoryErrors(HostHardware.Builder hardware) throws IOException {

@@ -7,6 +7,7 @@ import io.holdfast.protocol.agent.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,22 @@ class HardwareLookTest {
         Report.Builder report = Report.newBuilder();
         look.addTo(report);
         return report.getHardware();
+    }
+
+    @Test
+    void anInterfaceIsAsFastAsItsSlowestCardWithALink() throws IOException {
+        for (String card : List.of("eth0 25000", "eth1 40000", "eth2 -1")) {
+            String[] parts = card.split(" ", 2);
+            write("class/net/" + parts[0] + "/device", "");
+            write("class/net/" + parts[0] + "/speed", parts[1]);
+            write("class/net/bond0/lower_" + parts[0], "");
+        }
+        write("class/net/bond0/speed", 65000);
+        write("class/net/tap0/speed", 10000);
+        write("class/net/br0/lower_bond0", "");
+        write("class/net/br0/lower_tap0", "");
+        assertThat(look().megabits("br0")).hasValue(25000);
+        assertThat(look().megabits("tap0")).isEmpty();
     }
 
     /** The time and the option of bond0, after these options have changed. */

@@ -17,7 +17,8 @@ public record Networking(
         List<TapStatus> taps,
         String address,
         List<PeerReach> peers,
-        List<String> withoutSiteLease) {
+        List<String> withoutSiteLease,
+        List<LinkSpeed> linkSpeeds) {
     /** Of an older agent. */
     public static final Networking UNKNOWN = new Networking(List.of(), List.of(), "", List.of());
 
@@ -26,10 +27,11 @@ public record Networking(
         taps = List.copyOf(taps);
         peers = List.copyOf(peers);
         withoutSiteLease = List.copyOf(withoutSiteLease);
+        linkSpeeds = List.copyOf(linkSpeeds);
     }
 
     public Networking(List<BridgeStatus> bridges, List<TapStatus> taps, String address, List<PeerReach> peers) {
-        this(bridges, taps, address, peers, List.of());
+        this(bridges, taps, address, peers, List.of(), List.of());
     }
 
     /** Null: not told. */

@@ -7,6 +7,7 @@ import io.holdfast.core.connectivity.Mtus;
 import io.holdfast.core.decision.placement.DeviceStock;
 import io.holdfast.core.decision.placement.HostCapacity;
 import io.holdfast.core.decision.placement.LiveTargets;
+import io.holdfast.core.decision.placement.MoveWays;
 import io.holdfast.core.decision.placement.VmGroups;
 import io.holdfast.core.decision.recovery.LiveMigrations;
 import io.holdfast.core.decision.recovery.PlannedEnds;
@@ -43,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  * VMs that are down goes first.
  */
 public final class MigrationPlanning {
-    /** Live migrations at a time from one host, and to one host: more of them only share the network. */
-    public static final int PER_HOST = 2;
-
     private static final long AGAIN_NANOS = 5_000_000_000L;
     private static final long FOLLOW_NANOS = 900_000_000_000L;
     private static final long READS_LEASES_MILLIS = 60_000;
@@ -459,7 +457,8 @@ public final class MigrationPlanning {
         PlanHost room = room(turn, HostCapacity.capacity(turn, host), new TreeMap<>());
         boolean fits = room.cpuUsed() + HostCapacity.cpuDemand(turn, vm) <= room.cpuCapacity()
                 && room.memoryUsed() + HostCapacity.demand(turn, vm) <= room.memoryCapacity();
-        if (busy.getOrDefault(from, 0) >= PER_HOST || busy.getOrDefault(to, 0) >= PER_HOST) {
+        if (busy.getOrDefault(from, 0) >= MoveWays.atOnce(turn, from, to)
+                || busy.getOrDefault(to, 0) >= MoveWays.atOnce(turn, to, from)) {
             wait(turn, move, new Waiting(Waiting.Reason.MOVES_AT_A_TIME, List.of()));
         } else if (forbids != null) {
             wait(

@@ -3,6 +3,7 @@ package io.holdfast.manager.frame.link;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.network.BridgeStatus;
+import io.holdfast.core.network.LinkSpeed;
 import io.holdfast.core.network.Networking;
 import io.holdfast.core.network.PeerReach;
 import io.holdfast.core.network.TapStatus;
@@ -25,7 +26,10 @@ final class NetworkReports {
                         .map(peer ->
                                 new PeerReach(new HostId(peer.getHostId()), peer.getAddress(), peer.getSilentMillis()))
                         .toList(),
-                told.getWithoutSiteLeaseList());
+                told.getWithoutSiteLeaseList(),
+                told.getLinkSpeedsList().stream()
+                        .map(link -> new LinkSpeed(link.getAddress(), link.getMegabits()))
+                        .toList());
     }
 
     private static BridgeStatus bridge(io.holdfast.protocol.agent.BridgeStatus told) {
