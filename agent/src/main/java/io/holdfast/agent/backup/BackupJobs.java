@@ -249,7 +249,7 @@ public final class BackupJobs implements Runnable {
         }
         try {
             job.streams()
-                    .send(out -> Catalogue.inParts(restic, job, part -> {
+                    .send(out -> Catalogue.inParts(restic, SnapshotList.readOrReuse(restic), job, part -> {
                         for (Catalogue.Entry entry : part.entries()) {
                             if (streamed) {
                                 part.judged(entry).writeDelimitedTo(out);
@@ -270,7 +270,7 @@ public final class BackupJobs implements Runnable {
             listAll(job, restic, asked.getStreamed(), result);
             return;
         }
-        try (SnapshotList list = SnapshotList.read(restic)) {
+        try (SnapshotList list = SnapshotList.readOrReuse(restic)) {
             describe(restic, list, reference, result);
         }
     }

@@ -7,6 +7,7 @@ import io.holdfast.agent.qemu.VmLocks;
 import io.holdfast.agent.replication.blocks.NbdClient;
 import io.holdfast.agent.rule.Heartbeat;
 import io.holdfast.agent.storage.drivers.Drivers;
+import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.vm.DiskTurns;
 import io.holdfast.agent.vm.DomainXml;
 import io.holdfast.agent.vm.FirmwareVolume;
@@ -112,7 +113,7 @@ final class BackupWriter {
                 .filter(disk -> !live.contains(disk))
                 .toList();
         backup.addAllDisks(parallel.run(resting, (disk, part, progress) -> readResting(disk, before, part, progress)));
-        commit();
+        commit(before);
         return backup.build();
     }
 
@@ -313,6 +314,7 @@ final class BackupWriter {
         String tags = Catalogue.LAYER + "," + Catalogue.vmTag(asked.getBackup()) + ",of=" + attempt + "/" + disk;
         List<String> arguments = arguments(tags);
         Restic.Talk<Long> feed = process -> {
+            LibC.widenPipe(process, 0);
             long bytes = Layer.write(data, changes, process.getOutputStream(), progress);
             process.getOutputStream().close();
             snapshots.put(disk, snapshotMadeBy(process));
@@ -348,8 +350,9 @@ final class BackupWriter {
         return id.group(1);
     }
 
-    private void commit() throws IOException, InterruptedException {
-        Catalogue after = Catalogue.read(restic, Catalogue.vmTag(asked.getBackup()));
+    private void commit(Catalogue before) throws IOException, InterruptedException {
+        // Without a new layer nothing was read since, and each list costs half a second.
+        Catalogue after = snapshots.isEmpty() ? before : Catalogue.read(restic, Catalogue.vmTag(asked.getBackup()));
         for (Disk disk : asked.getDisksList()) {
             List<String> chain = chains.computeIfAbsent(disk.getDiskId(), id -> new ArrayList<>());
             if (snapshots.get(disk.getDiskId()) instanceof String snapshot) {

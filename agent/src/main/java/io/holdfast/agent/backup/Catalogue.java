@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
+import io.holdfast.agent.system.LibC;
 import io.holdfast.protocol.agent.PruneBackups;
 import io.holdfast.protocol.agent.StoredBackup;
 import io.holdfast.protocol.agent.StoredDisk;
@@ -108,9 +109,10 @@ final class Catalogue {
         void visit(T item) throws IOException, InterruptedException;
     }
 
-    /** Reads a repository of any size in parts that fit the heap. All snapshots of a VM are in the same part. */
-    static void inParts(Restic restic, Job job, Visitor<Catalogue> visitor) throws IOException, InterruptedException {
-        try (SnapshotList list = SnapshotList.read(restic)) {
+    /** Reads a list of any size in parts that fit the heap, and closes it. All snapshots of a VM are in one part. */
+    static void inParts(Restic restic, SnapshotList list, Job job, Visitor<Catalogue> visitor)
+            throws IOException, InterruptedException {
+        try (list) {
             int parts = Math.ceilDiv(list.count(), PART_SNAPSHOTS);
             for (int part = 0; part < parts; part++) {
                 job.check();
@@ -345,7 +347,7 @@ final class Catalogue {
 
     /** The backups of the VM that this backup is of. */
     static Catalogue around(Restic restic, String backupId) throws IOException, InterruptedException {
-        try (SnapshotList list = SnapshotList.read(restic)) {
+        try (SnapshotList list = SnapshotList.readOrReuse(restic)) {
             return of(
                     restic,
                     list,
@@ -416,6 +418,7 @@ final class Catalogue {
         List<String> chain = entry.layersOf(disk);
         for (String layer : chain) {
             restic.run(List.of("dump", "--no-lock", snapshotOf(layer), LAYER_FILE), process -> {
+                LibC.widenPipe(process, 1);
                 Layer.apply(
                         process.getInputStream(),
                         target,
@@ -466,7 +469,7 @@ final class Catalogue {
         Set<String> manifests = new HashSet<>();
         Set<String> unused = new HashSet<>();
         Set<String> spoilt = new HashSet<>();
-        inParts(restic, job, part -> {
+        inParts(restic, SnapshotList.read(restic), job, part -> {
             part.select(references, orphan, manifests, unused);
             part.allSnapshots().filter(restic::spoilt).forEach(spoilt::add);
         });

@@ -5,6 +5,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.holdfast.agent.system.Program;
 import io.holdfast.protocol.agent.RepositoryAccess;
+import io.holdfast.protocol.disk.Sha256;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -262,6 +263,15 @@ final class Restic {
     /** Why the {@link #mount} has ended. */
     IOException complaint(Process mount) throws IOException {
         return complaint(mount, job.folder().resolve(MOUNT_LOG));
+    }
+
+    /** Whether the last call has warned, although it succeeded. */
+    boolean hasWarned() {
+        return warning != null;
+    }
+
+    String passwordHash() {
+        return Sha256.of(access.getPassword());
     }
 
     /** Throws what the last call has warned of, although it succeeded. */

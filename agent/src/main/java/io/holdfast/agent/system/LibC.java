@@ -47,6 +47,7 @@ public final class LibC {
     private static final int CLOCK_BOOTTIME = 7;
     private static final int F_GETFL = 3;
     private static final int F_SETFL = 4;
+    private static final int F_SETPIPE_SZ = 1031;
     private static final int F_SETOWN = 8;
     private static final int F_SETSIG = 10;
     private static final int F_NOTIFY = 1026;
@@ -199,6 +200,20 @@ public final class LibC {
         long flags = syscall("F_GETFL", SystemCall.FCNTL, descriptor, F_GETFL, 0, 0);
         syscall("F_SETFL", SystemCall.FCNTL, descriptor, F_SETFL, flags & ~Architecture.host().directIo, 0);
         return (flags & Architecture.host().directIo) != 0;
+    }
+
+    /** Gives a standard stream of a child room for 1 MiB, if that is a pipe. Without it, both only work slower. */
+    public static void widenPipe(Process child, int stream) {
+        try {
+            int pipe = open("/proc/" + child.pid() + "/fd/" + stream, O_RDONLY | O_NONBLOCK);
+            try {
+                syscall("F_SETPIPE_SZ", SystemCall.FCNTL, pipe, F_SETPIPE_SZ, 1 << 20, 0);
+            } finally {
+                close(pipe);
+            }
+        } catch (NativeException ended) {
+            // Who waits for the child learns why.
+        }
     }
 
     /** Closes a descriptor; an error is of no use to anybody and ignored. */

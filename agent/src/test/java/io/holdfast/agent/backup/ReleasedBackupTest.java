@@ -62,6 +62,27 @@ class ReleasedBackupTest {
         assertThat(catalogue.manifest(entry).get("definition").toString()).contains("\"memoryBytes\":67108864");
     }
 
+    @Test
+    void aListIsReusedOnlyForTheSameSnapshotsAndPassword() throws Exception {
+        Restic restic = open(repositories().getLast(), new Job(folder));
+        Path log = folder.resolve("restic.log");
+        int count = SnapshotList.readOrReuse(restic).count();
+        Files.delete(log);
+
+        assertThat(SnapshotList.readOrReuse(restic).count()).isEqualTo(count);
+        assertThat(log).as("restic was not run").doesNotExist();
+
+        RepositoryAccess wrong = RepositoryAccess.newBuilder()
+                .setLocation(restic.location())
+                .setPassword("another one")
+                .build();
+        assertThatThrownBy(() -> SnapshotList.readOrReuse(new Restic(wrong, new Job(folder), folder.resolve("cache"))))
+                .hasMessageContaining("wrong password");
+        restic.run(List.of(
+                "forget", latest(Catalogue.read(restic, Catalogue.MANIFEST)).snapshot()));
+        assertThat(SnapshotList.readOrReuse(restic).count()).isEqualTo(count - 1);
+    }
+
     /** Releases with encryption have also left a datastore. */
     static List<Path> withEncryption() throws IOException {
         return Releases.archives("datastore.tar.gz").stream()
