@@ -4,6 +4,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
@@ -24,6 +25,9 @@ public final class ManagerChannels {
     private static final int DEAD_PEER_MILLIS = 3000;
 
     private static final int CONNECT_MILLIS = 1500;
+
+    /** The most that one read takes from the socket. Only a transfer gets so far. */
+    private static final int READ_BYTES = 256 << 10;
 
     private final ChannelCredentials credentials;
     private final Executor executor;
@@ -60,6 +64,7 @@ public final class ManagerChannels {
                 .offloadExecutor(executor)
                 .withOption(EpollChannelOption.TCP_USER_TIMEOUT, DEAD_PEER_MILLIS)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                .withOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, READ_BYTES))
                 .disableRetry()
                 .build();
     }

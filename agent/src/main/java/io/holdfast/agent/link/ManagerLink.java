@@ -1,7 +1,10 @@
 package io.holdfast.agent.link;
 
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.protocol.agent.AgentLinkGrpc;
@@ -203,10 +206,19 @@ public final class ManagerLink implements Runnable {
      * @param executor what comes is handed on there, and may wait there: the link's own threads never do
      */
     public void carry(Executor executor, ClientResponseObserver<Carried, Carried> ends) {
-        AgentLinkGrpc.newStub(channel)
-                .withExecutor(executor)
-                .withOnReadyThreshold(CARRIED_AHEAD_BYTES)
-                .carry(ends);
+        carry(executor, ends, AgentLinkGrpc.getCarryMethod().getResponseMarshaller());
+    }
+
+    /** The same with a parser of its own for what comes. */
+    public void carry(
+            Executor executor,
+            ClientResponseObserver<Carried, Carried> ends,
+            MethodDescriptor.Marshaller<Carried> parser) {
+        var method = AgentLinkGrpc.getCarryMethod().toBuilder()
+                .setResponseMarshaller(parser)
+                .build();
+        CallOptions options = CallOptions.DEFAULT.withExecutor(executor).withOnReadyThreshold(CARRIED_AHEAD_BYTES);
+        var _ = ClientCalls.asyncBidiStreamingCall(channel.newCall(method, options), ends);
     }
 
     /** Ends the stream in order; the manager sees a completed call rather than a lost one. */

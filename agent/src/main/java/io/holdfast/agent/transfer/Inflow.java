@@ -18,7 +18,7 @@ final class Inflow extends InputStream {
     private final Duration patience;
 
     private long received;
-    /** Has come, and is not being read yet. The next piece is asked for only after it. */
+    /** Has come, and is not being read yet. The next piece is asked for only after it: see {@link ReusedPieces}. */
     private @Nullable ByteString waiting;
     /** Null: it has broken off. */
     private @Nullable Call call;

@@ -30,7 +30,7 @@ final class ThinFile implements Closeable {
     ThinFile(Path path, String storage) throws IOException {
         room = room(path);
         file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        writer = new WriteBehind(file, storage);
+        writer = new WriteBehind(file, path, storage);
     }
 
     void append(ByteBuffer part) throws IOException {

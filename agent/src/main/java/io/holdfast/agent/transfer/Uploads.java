@@ -71,7 +71,7 @@ public final class Uploads {
             return;
         }
         if (command.hasSendVolume() || command.hasSendVmdk()) {
-            senders.execute(() -> new VolumeDownload(command, from, workers).send(volumes));
+            senders.execute(() -> new VolumeDownload(command, from).send(volumes));
             return;
         }
         if (command.hasMeasureVmdk()) {
@@ -104,7 +104,7 @@ public final class Uploads {
             from.result(arrivals.pause(id, command.getPauseUpload()));
             return;
         }
-        var _ = arrivals.receive(id, asked, call -> from.carry(Runnable::run, call))
+        var _ = arrivals.receive(id, asked, call -> from.carry(Runnable::run, call, new ReusedPieces()))
                 .thenAccept(from::result);
     }
 

@@ -17,7 +17,6 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a volume to a manager. It takes no lock that could keep a VM down: the manager gives up when the VM starts. */
@@ -25,15 +24,13 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
 
     private final Command command;
     private final ManagerLink link;
-    private final Executor callbacks;
     private final CarriedPieces sent;
     private @Nullable ClientCallStreamObserver<Carried> manager;
     private boolean over;
 
-    VolumeDownload(Command command, ManagerLink link, Executor callbacks) {
+    VolumeDownload(Command command, ManagerLink link) {
         this.command = command;
         this.link = link;
-        this.callbacks = callbacks;
         sent = new CarriedPieces(this::pass, command.getSendVolume().getSparse());
     }
 
@@ -86,7 +83,7 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
     }
 
     private void greet() {
-        link.carry(callbacks, this);
+        link.carry(Runnable::run, this);
         call().onNext(Carried.newBuilder()
                 .setSessionId(command.getOperationId())
                 .build());
@@ -107,8 +104,12 @@ final class VolumeDownload implements ClientResponseObserver<Carried, Carried> {
                 throw new IOException("the volume ends at byte " + at);
             }
             int length = piece.remaining();
-            piece.get(bytes, 0, length);
-            sent.write(bytes, 0, length);
+            if (piece.hasArray()) {
+                sent.write(piece.array(), piece.arrayOffset() + piece.position(), length);
+            } else {
+                piece.get(bytes, 0, length);
+                sent.write(bytes, 0, length);
+            }
             at += length;
         }
         sent.flush();

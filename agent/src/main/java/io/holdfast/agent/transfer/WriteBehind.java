@@ -2,18 +2,21 @@ package io.holdfast.agent.transfer;
 
 import io.holdfast.agent.bulk.OrderedPool;
 import io.holdfast.agent.bulk.TransferWindow;
+import io.holdfast.protocol.disk.PageCache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 
 /**
  * Writes a long stream, and leaves only a {@link TransferWindow} of it unwritten in the page cache. Gigabytes that are
  * flushed at once would queue before the lease and the guests on the same storage. One half of the window is flushed
- * while the other one fills.
+ * while the other one fills. What is flushed leaves the cache, so the stream uses the same few pages again.
  */
 final class WriteBehind implements AutoCloseable {
 
     private final FileChannel file;
+    private final Path path;
     private final TransferWindow window;
     /** A flush returns the nanoseconds that it took. */
     private final OrderedPool<Long> flushes = new OrderedPool<>("flush", 1);
@@ -21,7 +24,8 @@ final class WriteBehind implements AutoCloseable {
     private long dirty;
 
     /** @param storage names the budget, such as by a datastore's id */
-    WriteBehind(FileChannel file, String storage) {
+    WriteBehind(FileChannel file, Path path, String storage) {
+        this.path = path;
         this.file = file;
         window = new TransferWindow(storage);
     }
@@ -40,7 +44,9 @@ final class WriteBehind implements AutoCloseable {
     private long flush() throws IOException {
         long begun = System.nanoTime();
         file.force(false);
-        return System.nanoTime() - begun;
+        long nanos = System.nanoTime() - begun;
+        PageCache.drop(path);
+        return nanos;
     }
 
     private void awaitFlush() throws IOException {

@@ -20,18 +20,22 @@ class WriteBehindTest {
     }
 
     @Test
-    void onlyTheEndOfAStreamIsDirty() throws IOException {
+    void onlyTheEndOfAStreamIsDirtyOrCached() throws IOException {
         // Below target/, on a real disk.
         Path path = Files.createTempFile(Path.of("target"), "upload", "");
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
-                WriteBehind writer = new WriteBehind(file, "store")) {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE);
+                WriteBehind writer = new WriteBehind(file, path, "store")) {
             for (int piece = 0; piece < 35; piece++) {
                 writer.write(ByteBuffer.allocate(MIB));
             }
             assertThat(file.size()).isEqualTo(35L * MIB);
+            Process cached = new ProcessBuilder("fincore", "-bno", "RES", path.toString()).start();
+            assertThat(Long.parseLong(cached.inputReader().readLine().strip())).isLessThanOrEqualTo(16L * MIB);
             long before = thrownAway();
             file.truncate(0);
             assertThat(thrownAway() - before).isLessThanOrEqualTo(8L * MIB);
+        } finally {
+            Files.delete(path);
         }
     }
 }

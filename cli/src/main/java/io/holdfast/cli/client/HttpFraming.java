@@ -1,9 +1,11 @@
 package io.holdfast.cli.client;
 
+import io.holdfast.protocol.disk.SparseCoding;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +13,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 
 /** Writes an HTTP/1.1 request to a stream, and reads its answer from one (RFC 9112). */
 final class HttpFraming {
@@ -20,7 +27,7 @@ final class HttpFraming {
 
     private static final int NO_CONTENT = 204;
     private static final int HEXADECIMAL = 16;
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int PIECE_BYTES = SparseCoding.BATCH_BYTES;
     /** Eight digits and a line end. */
     private static final int CHUNK_HEAD_BYTES = 10;
 
@@ -58,12 +65,32 @@ final class HttpFraming {
         } while (left > 0);
     }
 
+    /** The next chunk is read meanwhile, because its checksum takes as long as TLS does. */
     private static void writeChunks(InputStream content, OutputStream out) throws IOException {
-        byte[] piece = new byte[CHUNK_HEAD_BYTES + PIECE_BYTES + LINE_END.length];
-        int length;
-        do {
-            length = Math.max(0, content.read(piece, CHUNK_HEAD_BYTES, PIECE_BYTES));
-        } while (tryWriteChunk(out, piece, length) && length > 0);
+        byte[][] pieces = new byte[2][CHUNK_HEAD_BYTES + PIECE_BYTES + LINE_END.length];
+        ExecutorService reader = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name("content").factory());
+        Function<byte[], Future<Integer>> read =
+                piece -> reader.submit(() -> Math.max(0, content.read(piece, CHUNK_HEAD_BYTES, PIECE_BYTES)));
+        try {
+            Future<Integer> next = read.apply(pieces[0]);
+            for (int turn = 0; ; turn ^= 1) {
+                int length = next.get();
+                if (length > 0) {
+                    next = read.apply(pieces[turn ^ 1]);
+                }
+                if (!tryWriteChunk(out, pieces[turn], length) || length == 0) {
+                    return;
+                }
+            }
+        } catch (ExecutionException failure) {
+            throw failure.getCause() instanceof IOException cause ? cause : new IOException(failure.getCause());
+        } catch (InterruptedException stop) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the request was given up");
+        } finally {
+            reader.shutdown();
+        }
     }
 
     /** Frames the data where they lie, so that a chunk is one write. */

@@ -108,8 +108,9 @@ final class Transport {
         Socket plain = newSocket(request.address());
         Stream answer = null;
         try {
-            Socket socket = connect(plain, request.address());
-            OutputStream out = socket.getOutputStream();
+            BatchingSocket below = connect(plain, request.address());
+            Socket socket = secure(below, request.address());
+            OutputStream out = below.batched(socket.getOutputStream());
             // Beside the reader, because TLS closes the socket when a write fails, with the answer unread.
             Thread.ofPlatform().daemon().name("request").start(() -> {
                 try {
@@ -138,16 +139,19 @@ final class Transport {
         return proxy.type() == Proxy.Type.DIRECT ? SocketChannel.open().socket() : new Socket(proxy);
     }
 
-    private Socket connect(Socket plain, URI address) throws IOException {
-        boolean secure = "https".equals(address.getScheme());
+    private BatchingSocket connect(Socket plain, URI address) throws IOException {
         int port = address.getPort() >= 0 ? address.getPort() : address.toURL().getDefaultPort();
         plain.connect(new InetSocketAddress(address.getHost(), port), (int) connectTimeout.toMillis());
         plain.setTcpNoDelay(true);
-        if (!secure) {
+        return new BatchingSocket(plain);
+    }
+
+    private Socket secure(Socket plain, URI address) throws IOException {
+        if (!"https".equals(address.getScheme())) {
             return plain;
         }
         String host = address.getHost().replace("[", "").replace("]", "");
-        SSLSocket tls = (SSLSocket) factory(address).createSocket(plain, host, port, true);
+        SSLSocket tls = (SSLSocket) factory(address).createSocket(plain, host, plain.getPort(), true);
         SSLParameters parameters = tls.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         tls.setSSLParameters(parameters);

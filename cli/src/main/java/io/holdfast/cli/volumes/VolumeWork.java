@@ -16,11 +16,9 @@ import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Progress;
 import io.holdfast.cli.output.Table;
-import io.holdfast.protocol.disk.Zeros;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -163,9 +161,8 @@ public record VolumeWork(Holdfast root) {
                     .apply("Content-Length")
                     .map(length -> " / " + Bytes.text(Long.parseLong(length)))
                     .orElse("");
-            try (InputStream content = new Counted(answer.body(), got -> step.detail(Bytes.text(got) + ofAll));
-                    RandomAccessFile out = new RandomAccessFile(part.toFile(), "rw")) {
-                saveWithHoles(content, out);
+            try (InputStream content = new Counted(answer.body(), got -> step.detail(Bytes.text(got) + ofAll))) {
+                SparseFile.save(content, part);
             } catch (IOException brokenOff) {
                 throw new IOException(
                         session.words().of("volume.brokeOff", name, String.valueOf(brokenOff.getMessage())), brokenOff);
@@ -175,21 +172,6 @@ public record VolumeWork(Holdfast root) {
         } finally {
             Files.deleteIfExists(part);
         }
-    }
-
-    private static void saveWithHoles(InputStream content, RandomAccessFile file) throws IOException {
-        byte[] piece = new byte[Zeros.PIECE_BYTES];
-        for (int length = content.readNBytes(piece, 0, piece.length);
-                length > 0;
-                length = content.readNBytes(piece, 0, piece.length)) {
-            if (Zeros.only(piece, 0, length)) {
-                file.seek(file.getFilePointer() + length);
-            } else {
-                file.write(piece, 0, length);
-            }
-        }
-        file.setLength(file.getFilePointer());
-        file.getFD().sync();
     }
 
     int rename(String name, String displayName) {

@@ -1,6 +1,7 @@
 package io.holdfast.protocol.disk;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.holdfast.protocol.agent.Carried;
 import java.io.IOException;
 import java.util.Collections;
@@ -8,13 +9,16 @@ import java.util.Collections;
 /** Sends a disk in pieces between manager and agent. A run of zeros travels as its length. */
 public final class CarriedPieces {
 
+    /** The most data in one message. Each message wakes several threads at both ends. */
+    public static final int MAX_DATA_BYTES = 4 * Zeros.PIECE_BYTES;
+
     static final int MAX_ZERO_BYTES = 4 << 20;
 
     /** One piece many times over, so it takes no more memory than that. */
     private static final ByteString ZEROS = ByteString.copyFrom(
             Collections.nCopies(MAX_ZERO_BYTES / Zeros.PIECE_BYTES, ByteString.copyFrom(new byte[Zeros.PIECE_BYTES])));
 
-    /** Takes the messages. */
+    /** Takes the messages. Their data are valid until it returns. */
     public interface Line {
         void send(Carried message) throws IOException, InterruptedException;
     }
@@ -29,21 +33,29 @@ public final class CarriedPieces {
         this.sparse = sparse;
     }
 
-    /** Sends small messages, because larger ones would outlive the agent's young generation. */
     public void write(byte[] bytes, int offset, int length) throws IOException, InterruptedException {
-        for (int done = 0; done < length; done += Zeros.PIECE_BYTES) {
-            int count = Math.min(Zeros.PIECE_BYTES, length - done);
-            boolean zeros = sparse && Zeros.only(bytes, offset + done, count);
-            if (!zeros || heldZeros + count > MAX_ZERO_BYTES) {
-                flush();
-            }
-            if (zeros) {
+        int end = offset + length;
+        int unsent = offset;
+        for (int at = offset; at < end; at += Zeros.PIECE_BYTES) {
+            int count = Math.min(Zeros.PIECE_BYTES, end - at);
+            if (sparse && Zeros.only(bytes, at, count)) {
+                sendData(bytes, unsent, at);
+                unsent = at + count;
+                if (heldZeros + count > MAX_ZERO_BYTES) {
+                    flush();
+                }
                 heldZeros += count;
-            } else {
-                line.send(Carried.newBuilder()
-                        .setData(ByteString.copyFrom(bytes, offset + done, count))
-                        .build());
             }
+        }
+        sendData(bytes, unsent, end);
+    }
+
+    private void sendData(byte[] bytes, int from, int to) throws IOException, InterruptedException {
+        for (int at = from; at < to; at += MAX_DATA_BYTES) {
+            flush();
+            line.send(Carried.newBuilder()
+                    .setData(UnsafeByteOperations.unsafeWrap(bytes, at, Math.min(MAX_DATA_BYTES, to - at)))
+                    .build());
         }
     }
 

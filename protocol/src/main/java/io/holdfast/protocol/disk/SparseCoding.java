@@ -1,7 +1,5 @@
 package io.holdfast.protocol.disk;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.FilterOutputStream;
@@ -21,20 +19,38 @@ public final class SparseCoding {
     /** This header gives the number of bytes before the coding. */
     public static final String LENGTH_HEADER = "Decoded-Length";
 
+    /** So much is encoded at once, or each header would become a packet. */
+    public static final int BATCH_BYTES = 4 * (Integer.BYTES + Zeros.PIECE_BYTES);
+
     private SparseCoding() {}
 
-    /** Encodes what is written. It buffers nothing. */
+    private static boolean takesPiece(ByteBuffer batch) {
+        return batch.remaining() >= Integer.BYTES + Zeros.PIECE_BYTES;
+    }
+
+    /** Adds the piece whose bytes already lie behind the place of its header. */
+    private static void frame(ByteBuffer batch, int count) {
+        if (Zeros.only(batch.array(), batch.position() + Integer.BYTES, count)) {
+            batch.putInt(-count);
+        } else {
+            batch.putInt(count).position(batch.position() + count);
+        }
+    }
+
+    /** Encodes what is written. It holds nothing back, and passes several pieces on in one write. */
     public static OutputStream encoder(OutputStream coded) {
         return new FilterOutputStream(coded) {
+            private final ByteBuffer batch = ByteBuffer.allocate(BATCH_BYTES);
+
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (int done = 0; done < length; done += Zeros.PIECE_BYTES) {
-                    int count = Math.min(Zeros.PIECE_BYTES, length - done);
-                    boolean zeros = Zeros.only(bytes, offset + done, count);
-                    out.write(ByteBuffer.allocate(Integer.BYTES)
-                            .putInt(zeros ? -count : count)
-                            .array());
-                    out.write(bytes, offset + done, zeros ? 0 : count);
+                for (int done = 0; done < length; ) {
+                    for (batch.clear(); done < length && takesPiece(batch); done += Zeros.PIECE_BYTES) {
+                        int count = Math.min(Zeros.PIECE_BYTES, length - done);
+                        batch.put(batch.position() + Integer.BYTES, bytes, offset + done, count);
+                        frame(batch, count);
+                    }
+                    out.write(batch.array(), 0, batch.position());
                 }
             }
 
@@ -78,12 +94,11 @@ public final class SparseCoding {
     }
 
     private static final class Encoded extends Transformed {
-        /** Several pieces at once, or each header of a long run of zeros would become a packet. */
-        private final byte[] batch = new byte[16 * Zeros.PIECE_BYTES];
+        /** A long run of zeros must not keep the connection silent. */
+        private static final int PIECES_AT_ONCE = 64;
 
-        private final Buffer buffer = new Buffer();
+        private final ByteBuffer batch = ByteBuffer.allocate(BATCH_BYTES).flip();
         private final InputStream plain;
-        private InputStream ready = InputStream.nullInputStream();
 
         Encoded(InputStream plain) {
             super(plain);
@@ -92,18 +107,24 @@ public final class SparseCoding {
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            if (ready.available() == 0) {
-                buffer.reset();
-                encoder(buffer).write(batch, 0, plain.readNBytes(batch, 0, batch.length));
-                ready = buffer.content();
+            if (!batch.hasRemaining()) {
+                fill();
             }
-            return ready.read(into, offset, length);
+            int count = Math.min(length, batch.remaining());
+            batch.get(into, offset, count);
+            return batch.limit() == 0 ? -1 : count;
         }
-    }
 
-    private static final class Buffer extends ByteArrayOutputStream {
-        synchronized InputStream content() {
-            return new ByteArrayInputStream(buf, 0, count);
+        private void fill() throws IOException {
+            batch.clear();
+            for (int piece = 0; piece < PIECES_AT_ONCE && takesPiece(batch); piece++) {
+                int count = plain.readNBytes(batch.array(), batch.position() + Integer.BYTES, Zeros.PIECE_BYTES);
+                if (count == 0) {
+                    break;
+                }
+                frame(batch, count);
+            }
+            batch.flip();
         }
     }
 

@@ -46,6 +46,8 @@ public final class RestServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RestServer.class);
     /** Above what consoles and scripts of a large site hold open; idle ones are closed after 30 s. */
     private static final int MOST_CONNECTIONS = 1_000;
+
+    private static final int INPUT_BUFFER_BYTES = 20 << 10;
     /** For Jetty's own work, and for root's socket. */
     private static final int SPARE_THREADS = 200;
 
@@ -139,6 +141,10 @@ public final class RestServer implements AutoCloseable {
     private static void limit(HttpConfiguration http) {
         http.setMinRequestDataRate(SLOWEST_BODY);
         http.setSendServerVersion(false);
+        // A whole record of TLS fits, so it is decrypted in place. Java's ciphers would copy a direct buffer twice.
+        http.setInputBufferSize(INPUT_BUFFER_BYTES);
+        http.setUseInputDirectByteBuffers(false);
+        http.setUseOutputDirectByteBuffers(false);
     }
 
     /**

@@ -11,7 +11,6 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.ManagerMessage;
 import io.holdfast.protocol.agent.Outcome;
 import io.holdfast.protocol.disk.CarriedPieces;
-import io.holdfast.protocol.disk.Zeros;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -216,7 +215,7 @@ public final class HostSessions {
         public long send(InputStream content, LongConsumer sent) throws IOException, Refusal, InterruptedException {
             Call call = dialled.join();
             CarriedPieces pieces = new CarriedPieces(call::send, call.takesZeroBytes);
-            byte[] piece = new byte[Zeros.PIECE_BYTES];
+            byte[] piece = new byte[CarriedPieces.MAX_DATA_BYTES];
             long all = 0;
             for (int length = content.readNBytes(piece, 0, piece.length);
                     length > 0;

@@ -10,6 +10,7 @@ import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
+import io.holdfast.protocol.disk.CarriedPieces;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /** Passes a file on that a host sends: its length, and then its content. */
 public final class HostStream implements HostSessions.Receiver {
     private static final long SILENCE_SECONDS = 120;
-    private static final int PIECES_BETWEEN_CHECKS = 1024;
+    private static final int PIECES_BETWEEN_CHECKS = 256;
 
     /** Empty data is the end. */
     private record Piece(ByteString data, Runnable taken) {}
@@ -101,13 +102,19 @@ public final class HostStream implements HostSessions.Receiver {
     private void pass(Target target) throws IOException, InterruptedException, HostSessions.Refusal {
         long left = next().asReadOnlyByteBuffer().getLong();
         OutputStream out = target.open(left);
+        byte[] bytes = new byte[CarriedPieces.MAX_DATA_BYTES];
         for (long number = 1; left > 0; number++) {
             ByteString piece = next();
             left -= piece.size();
             if (left <= 0 || number % PIECES_BETWEEN_CHECKS == 0) {
                 check.run();
             }
-            piece.writeTo(out);
+            // ByteString.writeTo would make a new array each time.
+            for (int at = 0; at < piece.size(); at += bytes.length) {
+                ByteString part = piece.substring(at, Math.min(piece.size(), at + bytes.length));
+                part.copyTo(bytes, 0);
+                out.write(bytes, 0, part.size());
+            }
         }
     }
 
