@@ -193,7 +193,7 @@ class VmBackupTest extends BackupRig {
     }
 
     @Test
-    void disksAreSavedSideBySideAndARestoreStartsResticTwice() throws Exception {
+    void disksAreSavedSideBySideAndARepeatedRestoreStartsResticOnce() throws Exception {
         guestRuns();
         write("-P 7 1M 4M");
         remember("a");
@@ -206,7 +206,7 @@ class VmBackupTest extends BackupRig {
 
         Files.writeString(calls, "");
         restore("a", "disk0", RestoreDisk.newBuilder().setFile("new"));
-        assertThat(Files.readAllLines(calls)).as("a list and one layer").hasSize(2);
+        assertThat(Files.readAllLines(calls)).as("one layer, and no new list").hasSize(1);
     }
 
     @Test
