@@ -29,6 +29,9 @@ public final class ManagerChannels {
     /** The most that one read takes from the socket. Only a transfer gets so far. */
     private static final int READ_BYTES = 256 << 10;
 
+    /** So much of each call may wait in direct memory. gRPC would let that grow to 8 MiB, and there are 24 in all. */
+    private static final int WINDOW_BYTES = 1 << 20;
+
     private final ChannelCredentials credentials;
     private final Executor executor;
     private final EpollEventLoopGroup loop = new EpollEventLoopGroup(1);
@@ -65,6 +68,7 @@ public final class ManagerChannels {
                 .withOption(EpollChannelOption.TCP_USER_TIMEOUT, DEAD_PEER_MILLIS)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .withOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, READ_BYTES))
+                .flowControlWindow(WINDOW_BYTES)
                 .disableRetry()
                 .build();
     }
