@@ -9,30 +9,17 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The real guest agent reads the files, which lie below the test's folder. */
-class GuestBootTest {
+class GuestBootTest extends GuestAgentRig {
     private static final String UNIT = "systemd-networkd-wait-online.service";
-
-    @TempDir
-    Path folder;
-
-    private RealGuestAgent guest;
 
     @BeforeEach
     void start() throws IOException {
-        guest = new RealGuestAgent(folder);
         write("/proc/uptime", "61.05 3.00");
         write("/sys/class/net/eth1/ifindex", "3");
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        guest.close();
     }
 
     private void write(String path, String content) throws IOException {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.GuestFilePart;
 import io.holdfast.protocol.agent.GuestPassword;
@@ -19,51 +18,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** With the real guest agent. */
-class GuestRescueTest {
-    @TempDir
-    Path folder;
-
-    private RealGuestAgent guest;
-
-    @BeforeEach
-    void start() throws IOException {
-        guest = new RealGuestAgent(folder);
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        guest.close();
-    }
-
-    private CommandResult ask(RescueGuest.Builder step) {
-        return new GuestRescue(GuestProbesTest.running(), guest.hypervisor())
-                .carryOut(Command.newBuilder()
-                        .setRescueGuest(step.setVmId("vm").setRun(7))
-                        .build());
-    }
-
-    private RescueAnswer done(RescueGuest.Builder step) {
-        CommandResult result = ask(step);
-        assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
-        return result.getRescue();
-    }
+class GuestRescueTest extends GuestAgentRig {
 
     private RescueAnswer shell(String script, String input) {
         return run(GuestProgram.newBuilder()
                 .addAllCommand(List.of("sh", "-c", script))
                 .setInput(ByteString.copyFromUtf8(input)));
-    }
-
-    private RescueAnswer run(GuestProgram.Builder program) {
-        long process = done(RescueGuest.newBuilder().setStart(program)).getProcess();
-        return await().atMost(Duration.ofSeconds(30))
-                .until(() -> done(RescueGuest.newBuilder().setProcess(process)), RescueAnswer::getExited);
     }
 
     @Test

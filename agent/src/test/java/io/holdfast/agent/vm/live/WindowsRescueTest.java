@@ -1,11 +1,8 @@
 package io.holdfast.agent.vm.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.holdfast.protocol.agent.Command;
-import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.GuestFilePart;
 import io.holdfast.protocol.agent.GuestProgram;
 import io.holdfast.protocol.agent.Outcome;
@@ -15,12 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * With the real guest agent and the real PowerShell, both for Linux. The guest has no /bin/sh, its drive C: is a small
  * file system, and a file's mode stands for its access list.
  */
-class WindowsRescueTest {
+class WindowsRescueTest extends GuestAgentRig {
     private static final Path PWSH = Path.of("../.tools/powershell/bin/pwsh").toAbsolutePath();
     private static final String POWERSHELL = """
             #!/bin/bash
@@ -41,25 +35,14 @@ class WindowsRescueTest {
             """;
     private static final String FILE = "C:/it’s [a] '数据' $b";
 
-    @TempDir
-    Path folder;
-
-    private RealGuestAgent guest;
-
     @BeforeEach
-    void start() throws IOException {
-        guest = new RealGuestAgent(folder);
+    void start() {
         guest.playWindows();
         String prepare = """
                 mkdir drive && ln -s drive C: && mount -t tmpfs -o size=64k none drive &&
                 mount --bind /dev/null /bin/sh
                 """;
         assertThat(run("", "bash", "-c", prepare).getExitCode()).isZero();
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        guest.close();
     }
 
     private void install(String languageMode) throws IOException {
@@ -69,25 +52,13 @@ class WindowsRescueTest {
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     }
 
-    private CommandResult ask(RescueGuest.Builder step) {
-        return new GuestRescue(GuestProbesTest.running(), guest.hypervisor())
-                .carryOut(Command.newBuilder()
-                        .setRescueGuest(step.setVmId("vm").setRun(7))
-                        .build());
-    }
-
-    private RescueAnswer done(RescueGuest.Builder step) {
-        CommandResult result = ask(step);
-        assertThat(result.getOutcome()).as(result.getMessage()).isEqualTo(Outcome.DONE);
-        return result.getRescue();
-    }
-
     private RescueAnswer run(String input, String... command) {
-        GuestProgram.Builder program =
-                GuestProgram.newBuilder().addAllCommand(List.of(command)).setInput(ByteString.copyFromUtf8(input));
-        long process = done(RescueGuest.newBuilder().setStart(program)).getProcess();
-        return await().atMost(Duration.ofSeconds(60))
-                .until(() -> done(RescueGuest.newBuilder().setProcess(process)), RescueAnswer::getExited);
+        return run(GuestProgram.newBuilder().addAllCommand(List.of(command)).setInput(ByteString.copyFromUtf8(input)));
+    }
+
+    @Override
+    int patienceSeconds() {
+        return 60;
     }
 
     private String shell(String script) {
