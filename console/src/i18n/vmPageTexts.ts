@@ -75,8 +75,7 @@ export const vmPageEn = {
     template: "Make template",
     export: "Export as OVA",
     exportAsk: "Export {{name}} as an OVA?",
-    exportLacks:
-      "Snapshots, ISOs, schedules and rules stay behind. Other platforms see SATA disks and e1000e adapters.",
+    exportLacks: "Other platforms see SATA disks and e1000e adapters.",
     exportTpm: "Include the keys in its TPM (for administrators). Whoever has the file may unlock its disks with them.",
     exportMeans: "Keep the VM off until the download has ended: a start breaks it off. The audit records each export.",
     rename: "Rename",
@@ -331,7 +330,7 @@ export const vmPageZh: typeof vmPageEn = {
     template: "创建模板",
     export: "导出为 OVA",
     exportAsk: "将 {{name}} 导出为 OVA？",
-    exportLacks: "快照、ISO、计划和规则不会导出。其他平台看到的是 SATA 磁盘和 e1000e 网卡。",
+    exportLacks: "其他平台看到的是 SATA 磁盘和 e1000e 网卡。",
     exportTpm: "包含 TPM 中的密钥（仅限管理员）。持有该文件的人可能用它解锁虚拟机的磁盘。",
     exportMeans: "下载结束前请保持虚拟机关机，启动会使下载中断。每次导出都会记入审计日志。",
     rename: "重命名",

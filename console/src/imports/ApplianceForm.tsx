@@ -22,20 +22,22 @@ export function ApplianceForm({ source, isBusy, onImport }: Props) {
   const words = useWords();
   const formats = useFormats();
   const networks = useNetworks();
-  const macs = source.cards.flatMap((card) => card.mac ?? []);
+  const identity = [...source.cards.map((card) => card.mac), source.settings?.biosUuid].filter(Boolean);
   const disks = source.disks.map(
     (disk, index) => `${index + 1}. ${disk.file || words.t("imports.emptyDisk")}, ${formats.bytes(disk.sizeBytes)}`,
   );
   const notes = new Set(source.notes.map((note) => formats.text(note.text)));
   const { machine, diskBus, diskBuses = {}, nicModel, tpm } = source.hardware;
   const others = Object.entries(diskBuses).map(([disk, bus]) => `${disk}: ${bus}`);
-  const devices = [machine, diskBus, ...others, nicModel, tpm && "TPM"].filter(Boolean).join(", ");
+  const devices = [machine, diskBus, ...others, nicModel, ...source.cards.map((card) => card.model), tpm && "TPM"]
+    .filter(Boolean)
+    .join(", ");
   if (source.refusal) return <Alert type="error" showIcon message={formats.text(source.refusal.text)} />;
   return (
     <TargetForm<Machine>
       source={{ name: source.name, networks: source.cards.map((card) => card.network) }}
       takesAnyName
-      offersDrivers={!source.firmware && source.disks.every((disk) => disk.file)}
+      offersDrivers={!source.firmware && !source.settings?.snapshotPlan && source.disks.every((disk) => disk.file)}
       isBusy={isBusy}
       onImport={({ memoryGib, network, ...target }) =>
         onImport({ ...target, memoryBytes: bytesOf(memoryGib), ...(network ? { networks: [network] } : {}) })
@@ -50,12 +52,12 @@ export function ApplianceForm({ source, isBusy, onImport }: Props) {
           <Select allowClear options={networks.map((value) => ({ value }))} />
         </Form.Item>
       ) : null}
-      {macs.length > 0 ? (
+      {identity.length > 0 ? (
         <Form.Item
           name="keepMacs"
           valuePropName="checked"
           initialValue
-          extra={words.t("imports.keepMacsHint", { macs: macs.join(", ") })}
+          extra={words.t("imports.keepMacsHint", { macs: identity.join(", ") })}
         >
           <Checkbox>{words.t("imports.keepMacs")}</Checkbox>
         </Form.Item>

@@ -19,12 +19,13 @@ function newVm(source: ApplianceVm, wanted: Wanted) {
   const { cluster, datastore, cpuCores, memoryBytes, firmware } = wanted;
   const name = wanted.name.trim();
   const { tpm, timeZone, secureBoot2023, ...hardware } = source.hardware;
-  const { name: ownName, cluster: clusterOfFolder, folder, slots, ...settings } = source.settings ?? {};
+  const { name: ownName, cluster: clusterOfFolder, folder, slots, biosUuid, ...settings } = source.settings ?? {};
   const needsQ35 = hardware.machine === "pc" && firmware === "secure-boot";
   const keepsName = ownName && ownName !== name && name === source.name;
   return {
     ...settings,
     ...(folder && clusterOfFolder === cluster ? { folder } : {}),
+    ...(biosUuid && wanted.keepMacs !== false ? { biosUuid } : {}),
     ...(slots && !needsQ35 ? { slots } : {}),
     ...(keepsName ? { name: ownName, displayName: name } : nameProblem(name) ? { displayName: name } : { name }),
     cluster,
@@ -33,8 +34,13 @@ function newVm(source: ApplianceVm, wanted: Wanted) {
     ...(wanted.encrypted ? { encrypted: true } : {}),
     disks: source.disks.map(({ sizeBytes }): Schemas["NewDisk"] => ({ datastore, sizeBytes })),
     nics: wanted.networks.map((network, slot) => {
-      const { mac, connected } = source.cards[slot] ?? {};
-      return { network, ...(wanted.keepMacs && mac ? { mac } : {}), ...(connected === false ? { connected } : {}) };
+      const { mac, connected, model } = source.cards[slot] ?? {};
+      return {
+        network,
+        ...(wanted.keepMacs && mac ? { mac } : {}),
+        ...(connected === false ? { connected } : {}),
+        ...(model && !wanted.installDrivers ? { model } : {}),
+      };
     }),
     hardware: {
       ...hardware,

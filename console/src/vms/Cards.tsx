@@ -81,7 +81,7 @@ export function Cards({ vm, may }: { vm: VmDetail; may: boolean }) {
             render: (_, nic) => (
               <>
                 <span>{nic.mac}</span>
-                <span className="cell-note">{nic.address}</span>
+                <span className="cell-note">{[nic.address, nic.model].filter(Boolean).join(", ")}</span>
               </>
             ),
           },

@@ -1,8 +1,10 @@
-import { Checkbox, Modal } from "antd";
+import { useQuery } from "@tanstack/react-query";
+import { Alert, Checkbox, Modal } from "antd";
 import { useState } from "react";
 import { useMay } from "../access/identity";
-import { apiBase } from "../api/client";
+import { apiBase, client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
 
 /** The browser itself fetches the OVA, because it can be far larger than a page's memory. */
@@ -12,6 +14,11 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
   const [decrypts, setDecrypts] = useState(false);
   const [withTpm, setWithTpm] = useState(false);
   const isAdministrator = useMay("administrator", { cluster: vm.clusterId });
+  const formats = useFormats();
+  const behind = useQuery({
+    queryKey: ["ova", vm.id],
+    queryFn: async () => unwrap("export", await client.GET("/vms/{vm}/ova", { params: { path: { vm: vm.id } } })).notes,
+  }).data;
   const query = [...(decrypts ? ["decrypt=true"] : []), ...(withTpm ? ["withTpm=true"] : [])].join("&");
   return (
     <Modal
@@ -29,6 +36,9 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
     >
       <p>{t("vmAction.exportMeans")}</p>
       <p style={{ marginTop: 12 }}>{t("vmAction.exportLacks")}</p>
+      {behind?.map((note) => (
+        <Alert key={note.code} style={{ marginTop: 12 }} type="warning" showIcon message={formats.text(note.text)} />
+      ))}
       <Checkbox
         style={{ marginTop: 12 }}
         checked={withTpm}

@@ -11,7 +11,7 @@ export function HardwareFields({ hardware, disks }: { hardware: Schemas["Hardwar
   const buses = [
     "virtio-scsi",
     "virtio-blk",
-    ...(isArm ? [] : ["sata", "lsi", "megasas", "pvscsi"]),
+    ...(isArm ? [] : ["sata", "lsi", "megasas", "pvscsi", "mptsas"]),
     ...(hardware.machine === "pc" ? ["ide"] : []),
   ];
   const models = ["virtio", "e1000e", "e1000", "rtl8139", "vmxnet3"];

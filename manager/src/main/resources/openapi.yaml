@@ -1646,6 +1646,24 @@ paths:
       responses:
         '200': {description: Found, content: {application/json: {schema: {$ref: '#/components/schemas/VmDeletion'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /vms/{vm}/ova:
+    parameters: [{$ref: '#/components/parameters/Vm'}]
+    get:
+      operationId: previewExport
+      x-role: operator
+      x-scope: cluster
+      summary: What the OVA of a VM would leave behind
+      responses:
+        '200':
+          description: One sentence for each kind of thing
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [notes]
+                properties:
+                  notes: {type: array, items: {$ref: '#/components/schemas/Text'}}
+        default: {$ref: '#/components/responses/Problem'}
   /vms/{vm}/ova/content:
     parameters: [{$ref: '#/components/parameters/Vm'}]
     get:
@@ -5317,7 +5335,7 @@ components:
         diskBytesPerSecond: {type: integer, minimum: 0, maximum: 1099511627776, description: At least 100 KiB}
         networkBytesPerSecond: {type: integer, minimum: 0, maximum: 4000000000, description: At least 10 KiB}
     Sharing: {type: string, enum: [none, multi-writer, scsi-reservations], description: 'Whether several VMs may write to it. Each of them must say the same. `multi-writer`: a LUN, a raw file, or a volume that was made so. `scsi-reservations`: a whole iSCSI LUN. Default: `none`'}
-    DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata, ide, lsi, megasas, pvscsi], description: '`ide` needs the machine `pc`. UEFI boots from none of the last three. Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
+    DiskBus: {type: string, enum: [virtio-scsi, virtio-blk, sata, ide, lsi, megasas, pvscsi, mptsas], description: '`ide` needs the machine `pc`. UEFI boots from none of the last four. Default: `virtio-scsi`; `sata` for Windows without a drivers disc; `virtio-blk` for a VM that boots a kernel of its own or an existing volume'}
     DiskBuses: {type: object, additionalProperties: {$ref: '#/components/schemas/DiskBus'}, description: 'By their ids, all disks that have another bus than `diskBus`. A change of `diskBus` alone empties it'}
     NicModel: {type: string, enum: [virtio, e1000e, e1000, rtl8139, vmxnet3], description: 'Default: `virtio`; `e1000e` for Windows without a drivers disc'}
     Windows: {type: boolean, description: 'The VM has a clock in local time, a generation id, Hyper-V enlightenments, and a second CD-ROM drive for drivers'}
@@ -7072,6 +7090,7 @@ components:
         network: {type: string}
         mac: {type: string, description: Made up when left out}
         connected: {type: boolean, description: 'False: the guest sees no link. Default: true'}
+        model: {$ref: '#/components/schemas/NicModel', description: 'Only if it has another one than `hardware.nicModel`. A new VM takes it'}
         address: {type: string, readOnly: true, description: 'Where the guest finds it, such as `pci-0000:01:00.0`; it stays'}
     Boot:
       type: object
@@ -7126,6 +7145,7 @@ components:
         plainOriginals: {type: array, items: {type: string}, description: 'Names of the plain volumes that its encrypted disks have left behind. Absent: none'}
         recoveryPlan: {type: string, description: 'That replicates it. Empty: none does'}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
+        biosUuid: {type: string, description: 'The SMBIOS UUID that it has kept at its import. Absent: its guest sees its id'}
         cpuShares: {$ref: '#/components/schemas/CpuShares'}
         cpuReservationMillicores: {$ref: '#/components/schemas/CpuReservation'}
         schedule: {$ref: '#/components/schemas/PowerSchedule'}
@@ -7809,6 +7829,10 @@ components:
               bridged: {type: boolean, description: 'On q35 the adapter sits behind the bridge `dmi` or `bridge1`, and `pci` is its slot there'}
               unit: {type: integer, minimum: 0, maximum: 255, description: The number of a disk on its controller}
               scsi: {type: boolean, description: 'The disk is on virtio-scsi, although its bus is an emulated one'}
+        biosUuid: {type: string, description: 'The SMBIOS UUID of the VM that this one is imported from. No other VM may have it. Default: its id'}
+        schedule: {$ref: '#/components/schemas/PowerSchedule'}
+        snapshotPlan: {$ref: '#/components/schemas/SnapshotPlan'}
+        policy: {type: object, additionalProperties: {type: string}, description: 'Its own rows of the policy table, as `actions` of its policy. Needs a role on the cluster'}
         diskIds: {type: array, items: {type: string}, description: 'For `disks`, in their order. Guests see them as serial numbers. Default: `disk0`, `disk1` and so on'}
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}

@@ -6,6 +6,7 @@ import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.GuestDevices.DiskBus;
 import io.holdfast.core.inventory.GuestDevices.NicModel;
 import io.holdfast.core.inventory.Hardware;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Recovery;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** During an upgrade, no agent gets a VM whose hardware it would replace in silence. */
 class OlderAgentTest {
@@ -42,7 +44,8 @@ class OlderAgentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"IDE, VIRTIO", "VIRTIO_BLK, E1000", "SATA, RTL8139", "PVSCSI, VIRTIO", "SATA, VMXNET3"})
+    @CsvSource({"IDE, VIRTIO", "VIRTIO_BLK, E1000", "SATA, RTL8139", "PVSCSI, VIRTIO", "SATA, VMXNET3", "MPTSAS, VIRTIO"
+    })
     void newHardwareStartsMigratesAndFailsOverOnlyToUpgradedHosts(DiskBus bus, NicModel card) {
         level(0, 1, 2);
         start(bus, card, false);
@@ -60,6 +63,19 @@ class OlderAgentTest {
 
         level(1, 2);
         world.until(60_000, () -> World.host(2).equals(world.runningOn(VM)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aKeptUuidOrASecondAdapterModelNeedsAnUpgradedHost(boolean uuid) {
+        level(0, 1, 2);
+        Vm plain = World.machine(1);
+        Nic card = plain.nics().getFirst();
+        start(
+                uuid
+                        ? plain.withBiosUuid("7b10d7af-0000-4000-8000-000000000001")
+                        : plain.withNics(List.of(new Nic(card.network(), card.mac(), true, NicModel.E1000E))));
+        assertThat(world.runningOn(VM)).isEqualTo(World.host(3));
     }
 
     @Test

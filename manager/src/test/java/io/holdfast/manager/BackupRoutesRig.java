@@ -103,10 +103,17 @@ abstract class BackupRoutesRig {
 
     /** What the preview of an import makes of this VM's OVA. */
     JsonNode exportedAndRead(String vm, String query) {
-        byte[] ova = send(200, "GET", "/vms/" + vm + "/ova/content" + query, "")
+        return read(exported(vm, query));
+    }
+
+    byte[] exported(String vm, String query) {
+        return send(200, "GET", "/vms/" + vm + "/ova/content" + query, "")
                 .path("text")
                 .asText()
                 .getBytes(StandardCharsets.UTF_8);
+    }
+
+    JsonNode read(byte[] ova) {
         String parts = "[{'file': 'a.ova', 'sizeBytes': " + ova.length + ", 'offset': 0, 'data': '"
                 + Base64.getEncoder().encodeToString(ova) + "'}]";
         return send(200, "POST", "/imports/files/preview", "{'files': ['a.ova'], 'parts': " + parts + "}")

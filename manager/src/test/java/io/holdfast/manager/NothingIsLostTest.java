@@ -59,6 +59,7 @@ class NothingIsLostTest extends BackupRoutesRig {
             "generation",
             "origin",
             "loans",
+            "biosUuid",
             "nics.mac",
             "disks.datastore.value",
             "disks.volume",
@@ -226,7 +227,7 @@ class NothingIsLostTest extends BackupRoutesRig {
                  'hardware': {'machine': 'pc', 'drive': false}, 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}""");
         send(201, "POST", "/vms", """
                 {'name': 'full', 'cpuCores': 2, 'memoryBytes': 268435456, 'folder': '/Shop',
-                 'nics': [{'network': 'office', 'connected': false}],
+                 'nics': [{'network': 'office', 'connected': false, 'model': 'rtl8139'}],
                  'disks': [{'datastore': 'shared', 'sizeBytes': 2097152}],
                  'boot': {'kernel': '/k', 'initrd': '/i', 'commandLine': 'quiet'},
                  'hardware': {'machine': 'q35', 'firmware': 'secure-boot', 'tpm': true, 'secureBoot2023': true,
@@ -281,19 +282,84 @@ class NothingIsLostTest extends BackupRoutesRig {
 
     private void anOvaCarriesTheSame(Map<String, List<Object>> full) throws ReflectiveOperationException {
         JsonNode read = exportedAndRead("full", "");
-        ObjectNode body = ((ObjectNode) read.path("settings")).put("name", "imported");
-        body.setAll(read.<ObjectNode>deepCopy().retain("cpuCores", "memoryBytes", "hardware"));
-        body.set("nics", read.path("cards"));
-        body.putArray("disks").addObject().put("datastore", "shared").put("sizeBytes", 2097152);
-        send(201, "POST", "/vms", body.toString());
+        importAs("imported", read);
 
         Map<String, List<Object>> made = fields(vm("imported"));
         Map<String, String> noteOf = new TreeMap<>(Map.of("hardware.machineVersion", "machineVersion 7.2"));
-        NAMED_BY.forEach((path, kind) -> noteOf.put(path, "behind-" + kind));
+        // The schedule only because the original is here.
+        List.of("replica", "hardware.disc", "hardware.devices.drivers", "schedule")
+                .forEach(path -> noteOf.put(path, "behind-" + NAMED_BY.get(path)));
         List.of("kernel", "initrd", "commandLine").forEach(part -> noteOf.put("boot." + part, "own-kernel"));
         assertThat(full.keySet().stream().filter(path -> !Objects.equals(full.get(path), made.get(path))))
                 .allSatisfy(path -> assertThat(read.path("notes").toString())
                         .contains(noteOf.getOrDefault(path, "a note for " + path)));
+    }
+
+    private JsonNode importAs(String name, JsonNode read) {
+        ObjectNode body = ((ObjectNode) read.path("settings")).put("name", name);
+        body.setAll(read.<ObjectNode>deepCopy().retain("cpuCores", "memoryBytes", "hardware"));
+        body.set("nics", read.path("cards"));
+        body.putArray("disks").addObject().put("datastore", "shared").put("sizeBytes", 2097152);
+        return send(201, "POST", "/vms", body.toString());
+    }
+
+    @Test
+    void anOvaBringsIdentityAndPlansBackAndBothEndsNameTheRest() {
+        guard();
+        send(200, "PATCH", "/vms/web", "{'schedule': {'start': '07:00', 'timeZone': 'Asia/Shanghai'}}");
+        send(200, "PUT", "/vms/web/snapshot-plan", "{'everyMinutes': 60, 'keep': 2}");
+        JsonNode schedule = manager.get("/vms/web").body().path("schedule");
+        Vm before = vm("web");
+        assertThat(manager.get("/vms/web/ova").body().findValuesAsText("code"))
+                .containsExactly("behind-firewall", "behind-addresses");
+        byte[] ova = exported("web", "");
+        assertThat(read(ova).path("notes").findValuesAsText("code"))
+                .contains("appliance-taken-uuid", "behind-schedule");
+        send(204, "DELETE", "/vms/web", "");
+
+        JsonNode read = read(ova);
+        assertThat(read.path("notes").findValuesAsText("code"))
+                .containsExactly("behind-firewall", "behind-addresses", "appliance-new-tpm");
+        JsonNode made = importAs("web", read);
+        assertThat(made.path("biosUuid").asText()).isEqualTo(before.id().value());
+        assertThat(made.path("schedule")).isEqualTo(schedule);
+        assertThat(vm("web").nics()).isEqualTo(before.nics());
+        assertThat(text("/vms/web/snapshot-plan")).contains("\"everyMinutes\":60", "\"keep\":2");
+        assertThat(read(exported("web", "")).toString()).contains(before.id().value() + " is in use");
+    }
+
+    @Test
+    void noTwoVmsHaveOneBiosUuid() {
+        String uuid = "0a1b2c3d-0000-4000-8000-00000000000f";
+        String body =
+                "{'name': '%s', 'cpuCores': 1, 'memoryBytes': 67108864, 'biosUuid': '%s', 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}]}";
+        send(201, "POST", "/vms", body.formatted("kept", uuid));
+        send(409, "POST", "/vms", body.formatted("second", uuid));
+        send(409, "POST", "/vms", body.formatted("second", vm("web").id().value()));
+        assertThat(manager.post("/vms", body.formatted("second", "1,serial=2").replace('\'', '"'))
+                        .body()
+                        .toString())
+                .contains("biosUuid");
+        String backup = ended(
+                send(202, "POST", "/vms/kept/backups", "{'repository': 'nas'}")
+                        .path("id")
+                        .asText(),
+                "done");
+        send(201, "POST", "/vms", "{'name': 'clone', 'copyOf': 'kept'}");
+        until(() -> !text("/volumes").contains("creating"));
+        send(200, "PATCH", "/vms/kept", "{'name': 'renamed'}");
+        restore(backup, "{}");
+        assertThat(Stream.of("clone", "kept", "renamed").map(name -> vm(name).biosUuid()))
+                .containsExactly("", "", uuid);
+
+        until(() -> !text("/volumes").contains("creating"));
+        send(204, "DELETE", "/vms/kept", "");
+        send(204, "DELETE", "/vms/renamed", "");
+        restore(backup, "{'name': 'other'}");
+        List<StartVm> arrivals = arrivals();
+        restore(backup, "{'startAtOnce': true}");
+        until(() -> !arrivals.isEmpty());
+        assertThat(arrivals.getFirst().getBiosUuid()).isEqualTo(uuid);
     }
 
     /** A new kind of record that names a VM fails here until it has its answer. */

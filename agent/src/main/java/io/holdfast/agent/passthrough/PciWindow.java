@@ -1,8 +1,7 @@
 package io.holdfast.agent.passthrough;
 
-import static io.holdfast.agent.xml.Xml.element;
-
 import io.holdfast.agent.vm.arm.Virt;
+import io.holdfast.agent.xml.QemuArguments;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.StartVm;
@@ -53,10 +52,7 @@ public record PciWindow(long bytes, int addressBits) {
 
     /** Libvirt's own element for fw_cfg refuses the names of OVMF. */
     public Xml xml() {
-        return element("qemu:commandline")
-                .with("xmlns:qemu", "http://libvirt.org/schemas/domain/qemu/1.0")
-                .add(Xml.each(qemuArguments(), word -> element("qemu:arg").with("value", word)))
-                .onlyIf(bytes > 0);
+        return QemuArguments.xml(qemuArguments()).onlyIf(bytes > 0);
     }
 
     List<String> qemuArguments() {

@@ -12,9 +12,14 @@ import java.util.stream.Stream;
 public final class DiskBuses {
     /** Libvirt's models of the emulated SCSI controllers. */
     private static final Map<DiskBus, String> MODELS = Map.of(
-            DiskBus.LSI, "lsilogic",
-            DiskBus.MEGASAS, "lsisas1078",
-            DiskBus.PVSCSI, "vmpvscsi");
+            DiskBus.LSI,
+            "lsilogic",
+            DiskBus.MEGASAS,
+            "lsisas1078",
+            DiskBus.PVSCSI,
+            "vmpvscsi",
+            DiskBus.MPTSAS,
+            "lsisas1068");
 
     private DiskBuses() {}
 
@@ -43,6 +48,7 @@ public final class DiskBuses {
         return switch (bus) {
             case IDE -> 2;
             case LSI -> 7;
+            case MPTSAS -> 8;
             case MEGASAS, PVSCSI -> 64;
             case VIRTIO_BLK, VIRTIO_SCSI, SATA, UNRECOGNIZED -> Integer.MAX_VALUE;
         };

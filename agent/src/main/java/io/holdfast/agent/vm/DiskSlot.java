@@ -68,7 +68,7 @@ public record DiskSlot(DiskBus bus, int index, int controller) {
         return switch (bus) {
             case VIRTIO_BLK -> "vd" + letters(index);
             case IDE -> "hd" + letters(DRIVES + index);
-            case VIRTIO_SCSI, SATA, LSI, MEGASAS, PVSCSI, UNRECOGNIZED -> "sd" + letters(DRIVES + index);
+            case VIRTIO_SCSI, SATA, LSI, MEGASAS, PVSCSI, MPTSAS, UNRECOGNIZED -> "sd" + letters(DRIVES + index);
         };
     }
 
@@ -98,7 +98,7 @@ public record DiskSlot(DiskBus bus, int index, int controller) {
             case IDE -> Xml.all(target.with("bus", "ide"), serial(disk));
             // Libvirt passes the unit of lsi on as its target. The other controllers have one disk for each target.
             case VIRTIO_SCSI, LSI -> Xml.all(target.with("bus", "scsi"), scsiAddress("unit"), serial(disk));
-            case MEGASAS, PVSCSI -> Xml.all(target.with("bus", "scsi"), scsiAddress("target"), serial(disk));
+            case MEGASAS, PVSCSI, MPTSAS -> Xml.all(target.with("bus", "scsi"), scsiAddress("target"), serial(disk));
             case UNRECOGNIZED ->
                 throw new IllegalArgumentException("the VM has a disk bus that this agent doesn't know; upgrade it");
         };

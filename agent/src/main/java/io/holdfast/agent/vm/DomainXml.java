@@ -19,6 +19,7 @@ import io.holdfast.agent.vm.tuning.IoXml;
 import io.holdfast.agent.vm.tuning.LiveShape;
 import io.holdfast.agent.vm.tuning.MetadataCache;
 import io.holdfast.agent.vm.tuning.Shape;
+import io.holdfast.agent.xml.QemuArguments;
 import io.holdfast.agent.xml.Xml;
 import io.holdfast.protocol.agent.Boot;
 import io.holdfast.protocol.agent.Datastore;
@@ -164,8 +165,15 @@ public final class DomainXml {
                 .add(element("on_reboot").text("restart"))
                 .add(element("on_crash").text("destroy"))
                 .add(devices(start, name, layout, io, environment))
-                .add(label, window.xml(), overrides(start, layout))
+                .add(label, window.xml(), biosUuid(start), overrides(start, layout))
                 .toString();
+    }
+
+    /** Libvirt's own element for SMBIOS takes only the domain's UUID, by which Holdfast finds the VM. */
+    private static Xml biosUuid(StartVm start) {
+        return start.getBiosUuid().isEmpty()
+                ? Xml.NOTHING
+                : QemuArguments.xml(List.of("-smbios", "type=1,uuid=" + UUID.fromString(start.getBiosUuid())));
     }
 
     private static Xml devices(StartVm start, String name, LayoutXml layout, IoXml io, Environment environment) {
@@ -306,6 +314,7 @@ public final class DomainXml {
             throw new IllegalArgumentException("the VM needs network " + nic.getNetwork()
                     + ", which this host doesn't have; attach the host to it");
         }
+        String model = nic.getModel().isEmpty() ? nicModel(devices) : nic.getModel();
         return element("interface")
                 .with("type", "bridge")
                 .add(element("mac")
@@ -316,9 +325,9 @@ public final class DomainXml {
                 .add(element("target")
                         .with("dev", tap(vmId, run, nic.getMac()))
                         .onlyIf(environment.filtered().contains(bridge)))
-                .add(element("model").with("type", nicModel(devices)))
+                .add(element("model").with("type", model))
                 .add(element("link").with("state", "down").onlyIf(nic.getDisconnected()))
-                .add(io.cardDriver().onlyIf(!devices.getIntelNic()), io.cardLimits());
+                .add(io.cardDriver().onlyIf(model.equals("virtio")), io.cardLimits());
     }
 
     private static String nicModel(GuestDevices devices) {

@@ -30,6 +30,7 @@ final class AppliancePreview {
                 .add("memory", Bytes.text(vm.memoryBytes().orElseThrow()))
                 .add("firmware", vm.hardware().firmware() + (vm.hardware().tpm() ? ", TPM" : ""))
                 .add("importDevices", devices(vm.hardware()))
+                .add("biosUuid", vm.biosUuid())
                 .add("folder", vm.folder())
                 .add("tags", String.join(", ", vm.tags()))
                 .add("priority", vm.priority());
@@ -45,6 +46,7 @@ final class AppliancePreview {
                 "importCard",
                 card.network()
                         + (card.hasMac() ? ", " + card.mac() : "")
+                        + (card.hasModel() ? ", " + card.model() : "")
                         + (card.hasConnected() && !card.connected()
                                 ? ", " + session.words().of("import.noLink")
                                 : "")));

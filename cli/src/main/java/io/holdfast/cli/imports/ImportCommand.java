@@ -74,7 +74,9 @@ public final class ImportCommand implements Callable<Integer> {
             description = "The network here for one of the file; may be repeated")
     Map<String, String> networks = new LinkedHashMap<>();
 
-    @Option(names = "--new-macs", description = "Do not keep its MAC addresses, because the original goes on running")
+    @Option(
+            names = "--new-macs",
+            description = "Do not keep its MAC addresses and its BIOS UUID, because the original goes on running")
     boolean newMacs;
 
     @Option(
@@ -370,6 +372,14 @@ public final class ImportCommand implements Callable<Integer> {
         }
         Api.NewVm body = new Api.NewVm();
         body.setAll(source.settings());
+        if (drivers.wanted() && body.hasSnapshotPlan()) {
+            root.warn(session.words().of("import.noSnapshotPlan"));
+            body.snapshotPlan(null);
+        }
+        if (newMacs && body.hasBiosUuid()) {
+            root.warn(session.words().of("import.newUuid"));
+            body.biosUuid(null);
+        }
         if (devices.given().hasDiskBuses()) {
             dropNotes(source, "appliance-(other-bus|lsi)");
         }
@@ -432,6 +442,9 @@ public final class ImportCommand implements Callable<Integer> {
             Api.Nic card = new Api.Nic()
                     .network(parts[0])
                     .connected(former.hasConnected() ? (Boolean) former.connected() : null);
+            if (former.hasModel() && !devices.given().hasNicModel() && !drivers.wanted()) {
+                card.model(former.model());
+            }
             if (parts.length == 2) {
                 card.mac(parts[1]);
             } else if (former.hasMac() && !newMacs) {

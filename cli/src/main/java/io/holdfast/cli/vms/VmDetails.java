@@ -92,6 +92,7 @@ final class VmDetails {
                 .add("name", vm.name())
                 .add("displayName", Names.displayed(vm.name(), vm.displayName()))
                 .add("id", vm.id())
+                .add("biosUuid", vm.biosUuid())
                 .add("cluster", vm.cluster().name())
                 .add("folder", vm.folder().path())
                 .add("state", View.code(session, VmSuspension.state(vm)))
@@ -186,7 +187,11 @@ final class VmDetails {
         Table nics = session.table("network", "mac", "slot", "link");
         for (Api.Nic nic : vm.nics()) {
             String link = session.words().of(nic.hasConnected() && !nic.connected() ? "vm.linkDown" : "vm.linkUp");
-            nics.row(View.value(nic.network()), View.value(nic.mac()), View.value(nic.address()), View.value(link));
+            nics.row(
+                    View.value(nic.network()),
+                    View.value(nic.mac()),
+                    View.value(nic.address() + (nic.hasModel() ? ", " + nic.model() : "")),
+                    View.value(link));
         }
         if (!vm.nics().isEmpty()) {
             session.terminal().line("");

@@ -49,7 +49,8 @@ public final class VmHardware extends VmTuning {
             names = "--disk-bus",
             paramLabel = "[DISK=]BUS",
             split = ",",
-            description = "virtio-scsi, virtio-blk, sata, ide, lsi, megasas or pvscsi; such as sata,disk1=virtio-blk")
+            description =
+                    "virtio-scsi, virtio-blk, sata, ide, lsi, megasas, pvscsi or mptsas; such as sata,disk1=virtio-blk")
     @Nullable
     List<String> diskBuses;
 

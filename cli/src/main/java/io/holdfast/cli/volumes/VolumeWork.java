@@ -23,6 +23,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongConsumer;
@@ -129,6 +130,9 @@ public record VolumeWork(Holdfast root) {
         requireNew(file);
         Session session = root.session();
         Api.Vm vm = session.api().read(ApiClient.path("vms", name), Api.Vm::new);
+        List<Api.Text> behind = session.api()
+                .read(ApiClient.path("vms", vm.id(), "ova"), Api.PreviewExportAnswer::new)
+                .notes();
         String query = ((decrypt ? "decrypt=true " : "") + (withTpm ? "withTpm=true" : ""))
                 .strip()
                 .replace(' ', '&');
@@ -137,6 +141,7 @@ public record VolumeWork(Holdfast root) {
                 ApiClient.path("vms", vm.id(), "ova", "content") + (query.isEmpty() ? "" : "?" + query),
                 vm.name(),
                 file);
+        behind.forEach(note -> root.warn(session.words().text(note)));
         if (vm.hardware().tpm()) {
             root.warn(session.words().of(withTpm ? "vm.exportedTpm" : "vm.exportedNoTpm", file));
         }

@@ -193,6 +193,10 @@ class TransferTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anOvaOfUnknownLengthIsSavedOnlyWhole(boolean whole) {
+        manager.text(
+                "GET /vms/1/ova",
+                200,
+                "{\"notes\": [{\"code\": \"a\", \"text\": {\"en\": \"lacks its seed\", \"zh\": \"缺\"}}]}");
         serve("/vms/1/ova/content", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(bytes);
@@ -209,6 +213,7 @@ class TransferTest {
         assertThat(folder).isDirectoryNotContaining("glob:**.part");
         if (whole) {
             assertThat(ova).hasBinaryContent(bytes);
+            assertThat(run.err()).contains("lacks its seed");
             assertThat(Run.of(manager, "vm export web " + ova).exitCode()).isEqualTo(ExitCode.USAGE);
         } else {
             assertThat(ova).doesNotExist();

@@ -101,7 +101,8 @@ public record RecoveryPlan(
                 .map(nic -> new Nic(
                         networks.getOrDefault(nic.network(), nic.network()),
                         addresses.getOrDefault(nic.mac(), nic.mac()),
-                        nic.connected()))
+                        nic.connected(),
+                        nic.model()))
                 .toList();
     }
 

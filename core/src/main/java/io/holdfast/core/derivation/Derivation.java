@@ -41,7 +41,7 @@ public enum Derivation {
         Sources from = new Sources(this, original.atNextStart(), base);
         // The columns: CLONE, TEMPLATE, RESTORE, REPLICA, DRILL, IMPORT.
         HaSettings ha = from.of(KEEP, KEEP, KEEP, KEEP, DROP, KEEP).ha();
-        HaSettings withPolicy = from.of(KEEP, KEEP, DROP, DROP, DROP, DROP).ha();
+        HaSettings withPolicy = from.of(KEEP, KEEP, DROP, DROP, DROP, KEEP).ha();
         return new Vm(
                 base.id(),
                 base.name(),
@@ -58,7 +58,7 @@ public enum Derivation {
                 null,
                 from.of(DROP, DROP, KEEP, KEEP, DROP, KEEP).tags(),
                 from.of(DROP, DROP, KEEP, KEEP, DROP, KEEP).notes(),
-                from.of(DROP, DROP, DROP, DROP, DROP, DROP).schedule(),
+                from.of(DROP, DROP, DROP, DROP, DROP, KEEP).schedule(),
                 from.of(DROP, DROP, DROP, DROP, DROP, DROP).shutdown(),
                 from.of(KEEP, KEEP, KEEP, KEEP, KEEP, KEEP).slots(),
                 from.of(DROP, DROP, KEEP, KEEP, DROP, KEEP).contact(),
@@ -70,7 +70,8 @@ public enum Derivation {
                 from.of(DROP, DROP, DROP, DROP, DROP, DROP).replica(),
                 from.of(DROP, DROP, DROP, DROP, DROP, DROP).generation(),
                 from.of(KEEP, DROP, KEEP, KEEP, DROP, DROP).origin(),
-                from.of(DROP, DROP, DROP, DROP, DROP, DROP).loans());
+                from.of(DROP, DROP, DROP, DROP, DROP, DROP).loans(),
+                from.of(DROP, DROP, KEEP, KEEP, DROP, KEEP).biosUuid());
     }
 
     private record Sources(Derivation purpose, Vm original, Vm base) {

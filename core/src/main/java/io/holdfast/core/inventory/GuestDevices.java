@@ -70,7 +70,9 @@ public record GuestDevices(
         /** LSI MegaRAID SAS 1078. */
         MEGASAS,
         /** VMware's paravirtual SCSI. */
-        PVSCSI;
+        PVSCSI,
+        /** LSI SAS 1068. */
+        MPTSAS;
 
         /** Whether it takes neither read-only nor shared disks, and none while the guest runs. */
         public boolean isEmulated() {
@@ -87,6 +89,7 @@ public record GuestDevices(
             return switch (this) {
                 case IDE -> 2;
                 case LSI -> 7;
+                case MPTSAS -> 8;
                 case MEGASAS, PVSCSI -> 64;
                 case VIRTIO_BLK, VIRTIO_SCSI, SATA -> Integer.MAX_VALUE;
             };

@@ -81,7 +81,7 @@ public final class Slots {
             case VIRTIO_SCSI -> "scsi-0:0:0:" + slot.unit();
             case SATA -> "sata-" + port / SATA_PORTS + ":" + port % SATA_PORTS;
             case IDE -> "ide-1:" + slot.unit();
-            case LSI, MEGASAS, PVSCSI -> bus(disk).controller() + "-0:0:" + slot.unit() + ":0";
+            case LSI, MEGASAS, PVSCSI, MPTSAS -> bus(disk).controller() + "-0:0:" + slot.unit() + ":0";
         };
     }
 

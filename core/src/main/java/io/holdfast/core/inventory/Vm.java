@@ -5,6 +5,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param replica its part in a plan with two sites; null: it is not replicated
  * @param generation rises whenever its disks may have gone back in time. The core alone sets it
  * @param loans its disks that other VMs have for a while. They are not among its disks meanwhile
+ * @param biosUuid the SMBIOS UUID that it has brought along, in lower case; empty: its guest sees its id
  */
 @RecordBuilder
 public record Vm(
@@ -58,7 +60,8 @@ public record Vm(
         @Nullable Replica replica,
         long generation,
         Origin origin,
-        List<Loan> loans)
+        List<Loan> loans,
+        String biosUuid)
         implements VmBuilder.With {
     /** The lease area has this many ownership records. */
     public static final int OWNERSHIP_RECORDS = 8192;
@@ -148,7 +151,8 @@ public record Vm(
                 null,
                 0,
                 Origin.UNKNOWN,
-                List.of());
+                List.of(),
+                "");
     }
 
     /** A VM of the kind that all were once. */
@@ -210,6 +214,19 @@ public record Vm(
 
     public List<FreeText> freeTexts() {
         return List.of(new FreeText("notes", notes, 4000), new FreeText("contact", contact, 200));
+    }
+
+    /** The SMBIOS UUID that its guest sees. */
+    public String guestUuid() {
+        return biosUuid.isEmpty() ? id.value() : biosUuid;
+    }
+
+    /** The models of all its adapters, and that of a new one. */
+    public List<GuestDevices.NicModel> nicModels() {
+        return Stream.concat(
+                        Stream.of(hardware.devices().nicModel()),
+                        nics.stream().flatMap(nic -> Stream.ofNullable(nic.model())))
+                .toList();
     }
 
     /** What people call it. */

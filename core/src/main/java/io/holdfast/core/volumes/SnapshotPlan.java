@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param keep so many of them, 1 to 32; those that people took are never touched
  */
 public record SnapshotPlan(VmId vm, int everyMinutes, int keep) {
+    public static final int MIN_MINUTES = 15;
+    public static final int MAX_MINUTES = 525_600;
+    public static final int MAX_KEPT = 32;
+
     private static final String OWN = "auto-";
     private static final long MINUTE_MILLIS = 60_000;
 

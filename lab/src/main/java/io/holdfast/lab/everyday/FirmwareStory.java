@@ -126,10 +126,12 @@ public final class FirmwareStory {
         String export = "vm export d " + (encrypted ? "--decrypt " : "");
         site.type(export + whole + " --with-tpm");
         site.type(export + withoutTpm);
+        String uuid = site.client().vm("d").id();
         remove("d");
         String options = " --datastore " + ONE + (encrypted ? " --encrypted" : "");
         site.type("import " + withoutTpm + " --name e" + options);
         site.type("import " + whole + " --name f" + options);
+        LabException.require(site.client().vm("e").biosUuid().equals(uuid), "e has lost its BIOS UUID");
         start("e");
         String seen = sees("e", 2, 0);
         remove("e");

@@ -12,6 +12,8 @@ import java.util.List;
 
 /** Guests of Proxmox and libvirt boot on the real QEMU, from the controllers and with the addresses that they had. */
 record KvmImports(WalkSite site) {
+    private static final String BIOS_UUID = "0a1b2c3d-0000-4000-8000-00000000000f";
+
     private static final String PROXMOX = """
             machine: q35
             memory: 64
@@ -20,24 +22,33 @@ record KvmImports(WalkSite site) {
             virtio0: local:data.raw,ro=1
             ide0: local:logs.raw
             net0: virtio=BC:24:11:00:00:01,bridge=%s
+            net1: rtl8139=BC:24:11:00:00:02,bridge=%1$s
             """;
 
     private static final String LIBVIRT = """
-            <domain type='kvm'><memory unit='MiB'>64</memory><os><type machine='q35'>hvm</type></os><devices>
+            <domain type='kvm'><uuid>%2$s</uuid>
+            <memory unit='MiB'>64</memory><os><type machine='q35'>hvm</type></os><devices>
             <controller type='scsi' index='0' model='vmpvscsi'/><controller type='scsi' index='1' model='lsisas1078'/>
             <disk><source file='system.raw'/><target dev='sda' bus='scsi'/></disk>
             <disk><source file='data.raw'/><target dev='sdb' bus='scsi'/><address controller='1'/></disk>
-            <interface><source bridge='%s'/><model type='vmxnet3'/><address bus='0x02' slot='0x01'/></interface>
+            <controller type='scsi' index='2' model='lsisas1068'/>
+            <disk><source file='logs.raw'/><target dev='sdc' bus='scsi'/><address controller='2'/><boot order='1'/></disk>
+            <interface><source bridge='%1$s'/><model type='vmxnet3'/><address bus='0x02' slot='0x01'/></interface>
             </devices></domain>""";
 
     String proxmox() {
         String vm = start("101.conf", PROXMOX);
         requireDevices(vm, "lsi-0:0:0:0", "sata-0:3", "pci-0000:06:12.0");
-        requireSeen(vm, "PCI device 1000:0012", "PCI device 1af4:1042", "Bus 6, device 18, function 0: Ethernet");
+        requireSeen(
+                vm,
+                "PCI device 1000:0012",
+                "PCI device 1af4:1042",
+                "PCI device 10ec:8139",
+                "Bus 6, device 18, function 0: Ethernet");
         site.type("vm plug " + vm + " --nic " + site.network());
         requireRefused("vm suspend " + vm, "the disk bus lsi");
         remove(vm);
-        return "boots from LSI, beside SATA and virtio, with its adapter at 06:12.0";
+        return "boots from LSI, beside SATA and virtio, with virtio at 06:12.0 beside rtl8139";
     }
 
     String libvirt() {
@@ -48,10 +59,17 @@ record KvmImports(WalkSite site) {
                 .findFirst()
                 .orElseThrow();
         site.type("vm migrate " + vm + " " + to);
-        requireDevices(vm, "pvscsi-0:0:0:0", "megasas-0:0:1:0", "pci-0000:02:01.0");
-        requireSeen(vm, "PCI device 15ad:07c0", "PCI device 1000:0060", "Bus 2, device 1, function 0: Ethernet");
+        requireDevices(vm, "mptsas-0:0:0:0", "pvscsi-0:0:1:0", "megasas-0:0:2:0", "pci-0000:02:01.0");
+        requireSeen(
+                vm,
+                "PCI device 1000:0054",
+                "PCI device 15ad:07c0",
+                "PCI device 1000:0060",
+                "Bus 2, device 1, function 0: Ethernet");
+        String uuid = virsh(vm, "qemu-monitor-command", "--hmp info uuid");
+        LabException.require(uuid.contains(BIOS_UUID), vm + " has the BIOS UUID " + uuid);
         remove(vm);
-        return "boots from PVSCSI, beside MegaRAID, and migrates with its adapter at 02:01.0";
+        return "boots from LSI SAS, beside PVSCSI and MegaRAID, and migrates with its BIOS UUID and its adapter at 02:01.0";
     }
 
     /** Returns when the guest's boot sector has written to its disk. */
@@ -63,7 +81,7 @@ record KvmImports(WalkSite site) {
             for (String disk : List.of("system.raw", "data.raw", "logs.raw")) {
                 BootDisk.write(folder.resolve(disk));
             }
-            Files.writeString(folder.resolve(file), description.formatted(site.network()));
+            Files.writeString(folder.resolve(file), description.formatted(site.network(), BIOS_UUID));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -290,11 +290,11 @@ final class GuestRound {
         type("vm stop " + VM);
         cluster.awaitState(VM, "stopped");
         Path ova = folder.resolve("web1.ova");
+        String uuid = lab.client().vm(VM).id();
         type("vm export " + VM + " " + ova);
         type("vm delete " + VM);
         type("import " + ova + " --name web4 --datastore store --start");
-        InsideView imported =
-                web.copyAs("web4").expect("uuid", lab.client().vm("web4").id());
+        InsideView imported = web.copyAs("web4").expect("uuid", uuid);
         awaitBoot(imported.expectNew("boot"));
         return check(imported);
     }

@@ -117,7 +117,7 @@ final class VmSchema {
                             .kept()
                             .at("/hardware/cpuModel"),
                     text("disk_bus", "Of all disks.")
-                            .oneOf("virtio-scsi", "virtio-blk", "sata", "ide", "lsi", "megasas", "pvscsi")
+                            .oneOf("virtio-scsi", "virtio-blk", "sata", "ide", "lsi", "megasas", "pvscsi", "mptsas")
                             .kept()
                             .at("/hardware/diskBus"),
                     text("nic_model", "Of all cards.")

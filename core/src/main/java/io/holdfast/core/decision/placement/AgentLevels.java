@@ -48,7 +48,7 @@ public final class AgentLevels {
         GuestDevices devices = vm.hardware().devices();
         int bus = switch (devices.diskBus()) {
             case VIRTIO_BLK, VIRTIO_SCSI, SATA -> ANY;
-            case IDE, LSI, MEGASAS, PVSCSI -> FIRST;
+            case IDE, LSI, MEGASAS, PVSCSI, MPTSAS -> FIRST;
         };
         int card = switch (devices.nicModel()) {
             case VIRTIO, E1000E -> ANY;
@@ -57,7 +57,7 @@ public final class AgentLevels {
         boolean laidOutElsewhere = !devices.diskBuses().isEmpty()
                 || vm.slots().stream()
                         .anyMatch(slot -> slot.device().equals(Slot.DMI_BRIDGE) || slot.pci() > Slot.BRIDGED);
-        if (laidOutElsewhere) {
+        if (laidOutElsewhere || !vm.biosUuid().isEmpty() || vm.nics().stream().anyMatch(nic -> nic.model() != null)) {
             return FIRST;
         }
         // Windows that was made or reverted since the upgrade. It runs without its id rather than nowhere.

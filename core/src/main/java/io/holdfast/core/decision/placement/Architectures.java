@@ -88,7 +88,7 @@ public final class Architectures {
         if (devices.buses().stream().anyMatch(GuestDevices.DiskBus::isEmulated)) {
             return refused(vm, "hardware.diskBus", Phrase.ARM_DISK_BUS);
         }
-        if (devices.nicModel() != GuestDevices.NicModel.VIRTIO) {
+        if (vm.nicModels().stream().anyMatch(model -> model != GuestDevices.NicModel.VIRTIO)) {
             return refused(vm, "hardware.nicModel", Phrase.ARM_NIC_MODEL);
         }
         if (CpuBaseline.named(hardware.cpuModel())) {

@@ -315,8 +315,9 @@ final class SnapshotRequests {
             return Rejected.unknown(plan.vm());
         }
         Rejected wrong = Rejected.first(
-                Validation.range("everyMinutes", plan.everyMinutes(), 15, 525_600),
-                Validation.range("keep", plan.keep(), 1, 32),
+                Validation.range(
+                        "everyMinutes", plan.everyMinutes(), SnapshotPlan.MIN_MINUTES, SnapshotPlan.MAX_MINUTES),
+                Validation.range("keep", plan.keep(), 1, SnapshotPlan.MAX_KEPT),
                 OperationTable.refusal(turn, VmOperation.SNAPSHOT_PLAN, vm));
         wrong = wrong != null ? wrong : unfit(turn, vm);
         if (wrong == null) {

@@ -44,7 +44,7 @@ final class VmRequests {
     private VmRequests() {}
 
     static @Nullable Rejected add(StepDraft turn, Vm asked) {
-        Vm vm = DiskValidation.canonical(turn, withCreationTime(asked, turn.wall()));
+        Vm vm = DiskValidation.canonical(turn, withCreationTime(withFreeUuid(turn, asked), turn.wall()));
         if (turn.vms().containsKey(vm.id())) {
             return reject(
                     Rejected.Code.CONFLICT,
@@ -349,5 +349,13 @@ final class VmRequests {
             Recoveries.begin(
                     turn, Recovery.begin(vm.id(), null, Stage.ISOLATED, preferred, turn.wall()), turn.haFrozen());
         }
+    }
+
+    /** A VM that is restored beside its original is another computer. */
+    private static Vm withFreeUuid(StepDraft turn, Vm vm) {
+        boolean taken = !vm.biosUuid().isEmpty()
+                && turn.vms().values().stream()
+                        .anyMatch(other -> other.guestUuid().equals(vm.biosUuid()));
+        return taken ? vm.withBiosUuid("") : vm;
     }
 }

@@ -20,15 +20,13 @@ import io.holdfast.manager.frame.http.Writes;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.frame.view.Fields;
+import io.holdfast.manager.frame.view.PolicyFields;
 import io.javalin.http.Context;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The policy table of a cluster, and the rows that a VM has of its own (safety argument, section 7). */
@@ -93,7 +91,7 @@ public final class PolicyRoutes {
         Map<Integer, @Nullable Action> asked = actions(context);
         write(
                 context,
-                own -> rows(whole ? null : own, asked),
+                own -> PolicyFields.rows(whole ? null : own, asked),
                 (state, vm) -> new Answer(200, PolicyView.vm(state, vm).toString()));
     }
 
@@ -140,7 +138,7 @@ public final class PolicyRoutes {
 
     private void previewOfVm(Context context) {
         var found = vm(context);
-        PolicyRows other = rows(found.thing().ha().policy(), actions(context));
+        PolicyRows other = PolicyFields.rows(found.thing().ha().policy(), actions(context));
         refuse(PolicyPreview.refusal(other));
         Answers.json(context, PolicyView.preview(found.loop().state(), found.thing(), other));
     }
@@ -162,31 +160,7 @@ public final class PolicyRoutes {
         if (actions == null) {
             throw ProblemException.about("actions", ProblemText.FIELD_REQUIRED, "actions");
         }
-        Map<Integer, @Nullable Action> result = new TreeMap<>();
-        for (String name : actions.names()) {
-            int row = PolicyTable.row(name);
-            if (row < 0) {
-                String all = IntStream.range(0, PolicyTable.ROWS)
-                        .mapToObj(PolicyTable::name)
-                        .collect(Collectors.joining(", "));
-                throw ProblemException.about(actions.path(name), ProblemText.FIELD_UNKNOWN, actions.path(name), all);
-            }
-            String code = actions.text(name, "");
-            result.put(row, code.isEmpty() ? null : action(actions.path(name), code));
-        }
-        return result;
-    }
-
-    private static Action action(String path, String code) {
-        return Arrays.stream(Action.values())
-                .filter(action -> action.code().equals(code))
-                .findFirst()
-                .orElseThrow(() -> ProblemException.about(
-                        path,
-                        ProblemText.FIELD_VALUE,
-                        path,
-                        code,
-                        Arrays.stream(Action.values()).map(Action::code).collect(Collectors.joining(", "))));
+        return PolicyFields.actions(actions);
     }
 
     public static PolicyTable table(PolicyTable base, Map<Integer, @Nullable Action> asked) {
@@ -194,17 +168,5 @@ public final class PolicyRoutes {
         asked.forEach((row, action) ->
                 over.put(row, action == null ? PolicyTable.DEFAULT.rows().get(row) : action));
         return base.with(new PolicyRows(over));
-    }
-
-    private static @Nullable PolicyRows rows(@Nullable PolicyRows base, Map<Integer, @Nullable Action> asked) {
-        SortedMap<Integer, Action> result = new TreeMap<>(base == null ? Map.of() : base.actions());
-        asked.forEach((row, action) -> {
-            if (action == null) {
-                result.remove(row);
-            } else {
-                result.put(row, action);
-            }
-        });
-        return result.isEmpty() ? null : new PolicyRows(result);
     }
 }

@@ -1,5 +1,6 @@
 package io.holdfast.manager.compute.vmdefinition;
 
+import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.guests.GuestFence;
 import io.holdfast.core.guests.Service;
@@ -72,11 +73,19 @@ public enum Belonging implements Bundled {
             lost.removeAll(kind.things(state, made).toList());
             if (!lost.isEmpty()) {
                 String names = named || kind == TAGS ? String.join(", ", lost) : WITHHELD;
-                warnings.add(
-                        Words.fill("behind-" + Texts.code(kind), kind.english(), kind.chinese(), made.name(), names));
+                warnings.add(kind.lackedBy(made.name(), names));
             }
         });
         return warnings;
+    }
+
+    /** Says that this VM lacks such things, without their names. */
+    public Api.Text lackedBy(String vm) {
+        return lackedBy(vm, WITHHELD).text();
+    }
+
+    private Words lackedBy(String vm, String names) {
+        return Words.fill("behind-" + Texts.code(this), english(), chinese(), vm, names);
     }
 
     private Stream<String> things(State state, Vm vm) {

@@ -55,6 +55,9 @@ import org.jspecify.annotations.Nullable;
  * fields of the REST interface, with names in place of ids. A restore names the fields that it does not know.
  */
 public final class VmDefinition {
+    /** In lower case. By SMBIOS, all zeros and all ones mean that a computer has none. */
+    public static final String BIOS_UUID = "(?![0-]+$|[f-]+$)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
+
     /** Leaves room for a disk's id and a few digits in the 63 characters of a volume's name. */
     private static final int LONGEST_STEM = 44;
 
@@ -193,6 +196,9 @@ public final class VmDefinition {
                 .put("memoryBytes", vm.memoryBytes());
         VmSettings.put(json, vm);
         json.put(DisplayNames.FIELD, vm.displayName()).put("folder", vm.folder());
+        if (!vm.biosUuid().isEmpty()) {
+            json.put("biosUuid", vm.biosUuid());
+        }
         Vm.Origin origin = vm.origin();
         if (!origin.equals(Vm.Origin.UNKNOWN)) {
             json.putObject("origin")
@@ -204,7 +210,7 @@ public final class VmDefinition {
         }
         ArrayNode nics = json.putArray("nics");
         for (Nic nic : vm.nics()) {
-            nics.addObject().put("network", nic.network()).put("mac", nic.mac()).put("connected", nic.connected());
+            nics.add(GuestDeviceFields.view(nic).json());
         }
         ArrayNode disks = json.putArray("disks");
         if (vm.firmwareDisk() instanceof Disk firmware) {
@@ -297,7 +303,9 @@ public final class VmDefinition {
 
     /** Returns the restored VM. {@code datastores} finds the target of a disk by the name of its former datastore. */
     public Restored vm(VmId id, String name, Function<String, Datastore> datastores) {
-        return derive(Derivation.RESTORE, Vm.blank(id, name), datastores);
+        Restored restored = derive(Derivation.RESTORE, Vm.blank(id, name), datastores);
+        // Under another name it is another computer.
+        return name.equals(name()) ? restored : new Restored(restored.vm().withBiosUuid(""), restored.volumes());
     }
 
     /** Returns the VM that inherits from the described one, with new volumes for all its disks. */
@@ -343,7 +351,7 @@ public final class VmDefinition {
             disks.add(volumes.getLast().asFirmware());
         }
         List<Nic> nics = fields.objects("nics").stream()
-                .map(nic -> new Nic(nic.text("network"), nic.text("mac"), nic.flag("connected", true)))
+                .map(nic -> GuestDeviceFields.nic(nic, nic.text("mac")))
                 .toList();
         Boot boot = new Boot(
                 part("boot").text("kernel"),
@@ -372,6 +380,7 @@ public final class VmDefinition {
                         .displayName(name.equals(name()) ? vm.displayName() : "")
                         .folder(fields.text("folder", ""))
                         .origin(readOrigin())
+                        .biosUuid(fields.text("biosUuid", "").matches(BIOS_UUID) ? fields.text("biosUuid") : "")
                         .limits(TuningFields.OF_BACKUP.limits(fields, IoLimits.NONE))
                         .build(),
                 volumes);

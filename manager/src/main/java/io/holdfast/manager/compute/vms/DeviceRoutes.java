@@ -321,8 +321,8 @@ public final class DeviceRoutes {
         var found = directory.guest(context.pathParam("vm"));
         String typed = context.pathParam("mac");
         Fields fields = Fields.of(context.body());
-        UnaryOperator<Nic> change = nic ->
-                new Nic(fields.text("network", nic.network()), nic.mac(), fields.flag("connected", nic.connected()));
+        UnaryOperator<Nic> change = nic -> nic.withNetwork(fields.text("network", nic.network()))
+                .withConnected(fields.flag("connected", nic.connected()));
         Nic unused = change.apply(new Nic("", typed));
         fields.end();
         String mac = Objects.requireNonNullElse(NetworkAddress.mac(typed), typed);

@@ -142,7 +142,8 @@ final class HardwareFields {
         List<Slot> slots = new ArrayList<>();
         for (Fields fields : body.objects("slots")) {
             String device = fields.text("device");
-            if (!device.matches("(nic|disk|sata|bridge)\\d{1,3}|scsi|lsi|megasas|pvscsi|usb|serial|balloon|dmi")) {
+            if (!device.matches(
+                    "(nic|disk|sata|bridge)\\d{1,3}|scsi|lsi|megasas|pvscsi|mptsas|usb|serial|balloon|dmi")) {
                 String field = fields.path("device");
                 throw ProblemException.about(field, ProblemText.FIELD_VALUE, field, device, "nic0, disk0, scsi, …");
             }

@@ -14,6 +14,7 @@ import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.compute.customization.Customization;
@@ -30,6 +31,7 @@ import io.holdfast.manager.frame.problem.TemplateProblem;
 import io.holdfast.manager.frame.problem.Words;
 import io.holdfast.manager.frame.view.DisplayNames;
 import io.holdfast.manager.frame.view.Fields;
+import io.holdfast.manager.frame.view.GuestDeviceFields;
 import io.holdfast.manager.frame.view.Sharing;
 import io.holdfast.manager.frame.view.TuningFields;
 import io.holdfast.manager.frame.view.VmSettings;
@@ -73,6 +75,7 @@ public final class NewVm {
     private final List<Words> doubts = new ArrayList<>();
     private @Nullable Vm cloned;
     private @Nullable Customization customization;
+    private @Nullable SnapshotPlan snapshotPlan;
     private Vm vm;
 
     /** Of the new volumes; empty: they are plain. */
@@ -97,7 +100,8 @@ public final class NewVm {
                         .filter(other -> !other.id().equals(id))
                         .map(Vm::name));
         String folder = folder(fields);
-        Vm plain = customized(read(fields), fields);
+        Vm plain = BroughtAlong.apply(fields, customized(read(fields), fields), state, all);
+        snapshotPlan = BroughtAlong.snapshotPlan(fields, id);
         vm = NewOrigin.apply(state, fields, plain, cloned != null, doubts::add)
                 .but()
                 .displayName(DisplayNames.read(fields, "", name))
@@ -180,6 +184,9 @@ public final class NewVm {
 
     /** For an import, which makes only the guest's disks itself: the firmware volume is made when the VM is there. */
     public NewVm imported() {
+        if (snapshotPlan != null) {
+            throw ProblemException.said(422, "snapshotPlan", VmText.PLAN_AFTER_IMPORT.of());
+        }
         if (customization != null) {
             throw ProblemException.about(NewCustomization.FIELD, TemplateProblem.CUSTOMIZATION_NO_SYSTEM);
         }
@@ -196,6 +203,11 @@ public final class NewVm {
 
     public Vm vm() {
         return vm;
+    }
+
+    /** Null: it has none. */
+    public @Nullable SnapshotPlan snapshotPlan() {
+        return snapshotPlan;
     }
 
     /** The VM with the links that it has after its customization. */
@@ -428,8 +440,7 @@ public final class NewVm {
         Set<String> taken = new HashSet<>();
         state.vms().values().forEach(other -> other.nics().forEach(nic -> taken.add(nic.mac())));
         for (Fields nic : fields.objects("nics")) {
-            nics.add(new Nic(
-                    nic.text("network"), nic.text("mac", mac(id, nics.size(), taken)), nic.flag("connected", true)));
+            nics.add(GuestDeviceFields.nic(nic, nic.text("mac", mac(id, nics.size(), taken))));
             nic.end();
         }
         if (model != null && !fields.has("nics")) {

@@ -8,7 +8,9 @@ import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.volumes.SnapshotId;
+import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.compute.vmdefinition.Belonging;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.commit.Commits;
 import io.holdfast.manager.frame.engine.Answer;
@@ -74,7 +76,8 @@ final class VmCreations {
             List<Volume> copies,
             List<Words> warnings,
             @Nullable String key,
-            String fingerprint) {}
+            String fingerprint,
+            @Nullable SnapshotPlan snapshotPlan) {}
 
     record Made(Volume volume, Map<String, String> seed) {}
 
@@ -128,7 +131,14 @@ final class VmCreations {
 
     /** For {@code anew} of {@link #serve}, once nothing speaks against the VM. */
     void add(Context context, ClusterLoop loop, Vm vm, NewVm asked, List<Words> warnings) {
-        Order order = new Order(vm, made(asked), asked.copies(), warnings, Writes.key(context), fingerprint(context));
+        Order order = new Order(
+                vm,
+                made(asked),
+                asked.copies(),
+                warnings,
+                Writes.key(context),
+                fingerprint(context),
+                asked.snapshotPlan());
         if (order.made().isEmpty()) {
             frame.writes().submit(context, loop, last(order));
             return;
@@ -224,13 +234,20 @@ final class VmCreations {
         List<Request> requests = new ArrayList<>();
         order.copies().forEach(volume -> requests.add(new Request.AddVolume(volume)));
         requests.add(new Request.AddVm(vm));
-        List<Api.Text> warnings = order.warnings().stream().map(Words::text).toList();
-        Function<State, Answer> render = state -> new Answer(
-                201,
-                new Api.Vm(frame.views().vms().vm(state, VmRoutes.present(state, vm.id())))
-                        .warnings(warnings.isEmpty() ? null : warnings)
-                        .toString());
-        return WriteRequest.of("AddVm", _ -> requests, render).begins(_ -> copying(order));
+        Function<State, Answer> render = state -> {
+            List<Api.Text> warnings =
+                    new ArrayList<>(order.warnings().stream().map(Words::text).toList());
+            if (order.snapshotPlan() != null && !state.snapshotPlans().containsKey(vm.id())) {
+                warnings.add(Belonging.SNAPSHOT_PLAN.lackedBy(vm.name()));
+            }
+            return new Answer(
+                    201,
+                    new Api.Vm(frame.views().vms().vm(state, VmRoutes.present(state, vm.id())))
+                            .warnings(warnings.isEmpty() ? null : warnings)
+                            .toString());
+        };
+        return WriteRequest.of("AddVm", state -> BroughtAlong.withPlan(state, requests, order.snapshotPlan()), render)
+                .begins(_ -> copying(order));
     }
 
     /** The last step without its request. A caller who repeats that gets this answer. */

@@ -14,6 +14,8 @@ public enum VmText implements Catalogue {
     TEMPLATE_FIRST_DISK,
     TEMPLATE_DEPRECATED,
     NO_MIGRATION,
+    BIOS_UUID_TAKEN,
+    PLAN_AFTER_IMPORT,
     NEW_SEED,
     COPIED_FIRST,
     USER_DATA_KIND,

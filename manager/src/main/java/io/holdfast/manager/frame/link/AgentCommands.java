@@ -62,6 +62,7 @@ import io.holdfast.protocol.agent.WriteMailbox;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 
 /** Translates the core's commands into messages for agents. */
@@ -214,6 +215,7 @@ public final class AgentCommands {
                 .setMemoryBytes(vm.memoryBytes())
                 .setOwnershipIndex(vm.ownershipIndex())
                 .setGenerationId(generationId(vm))
+                .setBiosUuid(vm.biosUuid())
                 .setBoot(Boot.newBuilder()
                         .setKernel(vm.boot().kernel())
                         .setInitrd(vm.boot().initrd())
@@ -311,6 +313,10 @@ public final class AgentCommands {
                 .build();
     }
 
+    private static String qemuName(NicModel model) {
+        return model.name().toLowerCase(Locale.ROOT);
+    }
+
     /** The devices as agents know them. */
     public static GuestDevices devices(io.holdfast.core.inventory.Hardware hardware) {
         NicModel model = hardware.devices().nicModel();
@@ -321,13 +327,7 @@ public final class AgentCommands {
         return devices.setDiskBus(GuestDevices.DiskBus.valueOf(
                         hardware.devices().diskBus().name()))
                 .setIntelNic(model != NicModel.VIRTIO)
-                .setNicModel(
-                        switch (model) {
-                            case VIRTIO, E1000E -> "";
-                            case E1000 -> "e1000";
-                            case RTL8139 -> "rtl8139";
-                            case VMXNET3 -> "vmxnet3";
-                        })
+                .setNicModel(model == NicModel.VIRTIO || model == NicModel.E1000E ? "" : qemuName(model))
                 .setWindows(hardware.devices().windows())
                 .setSecureBoot2023(hardware.devices().secureBoot2023())
                 .setTimeZone(hardware.devices().timeZone())
@@ -398,6 +398,7 @@ public final class AgentCommands {
                 .setNetwork(nic.network())
                 .setMac(nic.mac())
                 .setDisconnected(!nic.connected())
+                .setModel(nic.model() instanceof NicModel own ? qemuName(own) : "")
                 .build();
     }
 

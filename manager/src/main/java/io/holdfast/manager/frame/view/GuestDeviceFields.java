@@ -5,6 +5,7 @@ import io.holdfast.api.Api;
 import io.holdfast.core.dates.TimeZones;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.GuestDevices.DiskBus;
+import io.holdfast.core.inventory.Nic;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.TemplateProblem;
 import io.holdfast.manager.frame.problem.Texts;
@@ -56,6 +57,24 @@ public final class GuestDeviceFields {
         return TimeZones.find(asked)
                 .orElseThrow(() ->
                         ProblemException.about(field, TemplateProblem.CUSTOMIZATION_VALUE, field, "Asia/Shanghai"));
+    }
+
+    /** Reads an adapter that is to have this MAC address. */
+    public static Nic nic(Fields fields, String mac) {
+        return new Nic(
+                fields.text("network"),
+                mac,
+                fields.flag("connected", true),
+                fields.has("model") ? fields.constant("model", GuestDevices.NicModel.values()) : null);
+    }
+
+    /** Writes an adapter. */
+    public static Api.Nic view(Nic nic) {
+        return new Api.Nic()
+                .network(nic.network())
+                .mac(nic.mac())
+                .connected(nic.connected())
+                .model(nic.model() instanceof GuestDevices.NicModel own ? Texts.code(own) : null);
     }
 
     /** Writes the fields that {@link #apply} reads. */

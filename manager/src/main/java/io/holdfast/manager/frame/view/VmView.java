@@ -76,6 +76,7 @@ public final class VmView {
                 .cluster(References.cluster(state))
                 .cpuCores(vm.cpuCores())
                 .memoryBytes(vm.memoryBytes())
+                .biosUuid(vm.biosUuid().isEmpty() ? null : vm.biosUuid())
                 .vacatedDisks(slots.vacated())
                 .lentDisks(vm.loans().isEmpty() ? null : lentDisks(state, vm))
                 .disks(disks(state, vm, slots))
@@ -184,12 +185,7 @@ public final class VmView {
 
     private static List<Api.Nic> nics(Vm vm, Slots slots) {
         List<Api.Nic> nics = new ArrayList<>();
-        vm.nics()
-                .forEach(nic -> nics.add(new Api.Nic()
-                        .network(nic.network())
-                        .mac(nic.mac())
-                        .connected(nic.connected())
-                        .address(slots.address(nic))));
+        vm.nics().forEach(nic -> nics.add(GuestDeviceFields.view(nic).address(slots.address(nic))));
         return nics;
     }
 

@@ -13,8 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what kind of file was chosen, and has it read. */
-record Appliance(Parts parts, String size, Set<String> macs) {
+/**
+ * Finds out what kind of file was chosen, and has it read.
+ *
+ * @param taken the MAC addresses and the BIOS UUIDs that are in use
+ */
+record Appliance(Parts parts, String size, Set<String> taken) {
     static final int LARGEST_TEXT = 4 << 20;
 
     private static final String PACKING = "(\\.(gz|xz|bz2|zst|lzo))?";
@@ -51,7 +55,7 @@ record Appliance(Parts parts, String size, Set<String> macs) {
             machine.add(new Disks(parts, folder, Manifest.NONE).inFile(name, 0));
             return new Api.Appliance()
                     .sizes(List.of())
-                    .vms(List.of(machine.view(macs).notes(List.of())));
+                    .vms(List.of(machine.view(taken).notes(List.of())));
         });
     }
 
@@ -180,7 +184,7 @@ record Appliance(Parts parts, String size, Set<String> macs) {
             machines.getFirst().note(ApplianceText.OTHER_FILES, ApplianceText.some(others));
         }
         List<Api.ApplianceVm> vms =
-                machines.stream().map(machine -> machine.view(macs)).toList();
+                machines.stream().map(machine -> machine.view(taken)).toList();
         DiskOwners.requireApart(vms);
         return new Api.Appliance().sizes(List.of()).vms(vms);
     }

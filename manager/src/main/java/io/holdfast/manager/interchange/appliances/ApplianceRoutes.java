@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells what a caller's files would become. It changes and keeps nothing. */
 public final class ApplianceRoutes {
@@ -62,11 +63,12 @@ public final class ApplianceRoutes {
             throw ProblemException.about("files", ProblemText.FIELD_REQUIRED, "files");
         }
         // Of all clusters, because they usually share their networks.
-        Set<String> macs = frame.clusters().states().stream()
+        Set<String> taken = frame.clusters().states().stream()
                 .flatMap(each -> each.vms().values().stream())
-                .flatMap(vm -> vm.nics().stream().map(Nic::mac))
+                .flatMap(vm -> Stream.concat(
+                        Stream.of(vm.guestUuid()), vm.nics().stream().map(Nic::mac)))
                 .collect(Collectors.toSet());
-        Appliance reader = new Appliance(parts, size, macs);
+        Appliance reader = new Appliance(parts, size, taken);
         Api.Appliance answer = diskOnly ? reader.readDisk(files, neighbours) : reader.read(files, neighbours);
         answer.vms().forEach(new Destination(state)::fit);
         Answers.json(context, answer);

@@ -73,6 +73,7 @@ enum ApplianceText implements Bundled {
     BOOT_GUESSED,
     NONPERSISTENT,
     BIOS_UUID,
+    TAKEN_UUID,
     SOCKETS,
     NESTED,
     SETTINGS,

@@ -10,6 +10,7 @@ import io.holdfast.core.inventory.CpuBaseline;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.problem.Texts;
+import io.holdfast.manager.security.access.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,10 @@ record Destination(State state) {
         if (settings.patienceMillis().orElse(0) > state.cluster().settings().patienceMillis()) {
             lacking.add("patienceMillis");
             settings.patienceMillis(null);
+        }
+        if (settings.hasPolicy() && !Rights.present().asking(Role.OPERATOR).allows(state)) {
+            lacking.add("policy");
+            settings.policy(null);
         }
         if (!settings.folder().isEmpty() && allowsFolder(settings.folder())) {
             settings.cluster(state.cluster().name());

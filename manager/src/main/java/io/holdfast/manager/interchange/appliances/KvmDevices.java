@@ -13,10 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The chipset, buses and adapters that a guest of KVM had. It keeps them where Holdfast has the same. A VM here has one
- * model for all adapters, so its first adapter decides.
- */
+/** The chipset, buses and adapters that a guest of KVM had. It keeps them where Holdfast has the same. */
 final class KvmDevices {
     static final String VIRTIO_BLK = "virtio-blk";
     static final String VIRTIO_SCSI = "virtio-scsi";
@@ -54,7 +51,8 @@ final class KvmDevices {
 
     /** Of the machine's next card, with the PCI address that its guest saw. */
     void addAdapter(String model, Address address) {
-        models.add(model);
+        // QEMU has two names for this one.
+        models.add(model.equals("e1000-82540em") ? "e1000" : model);
         addresses.add(address);
     }
 
@@ -187,12 +185,24 @@ final class KvmDevices {
         hardware.diskBus(Texts.code(usual)).diskBuses(others.isEmpty() ? null : others);
     }
 
+    /** Intel's chips 82540 to 82545 have one driver. */
+    private static String nearestModel(String model, Set<String> available, String substitute) {
+        String kin = model.startsWith("e1000-") ? "e1000" : model;
+        return available.contains(kin) ? kin : substitute;
+    }
+
+    /** That of its first adapter becomes the VM's. */
     private String nicModel(Set<String> available, String substitute) {
         String first = models.isEmpty() ? VIRTIO : models.getFirst();
-        String model = available.contains(first) ? first : substitute;
+        String model = nearestModel(first, available, substitute);
         for (int position = 0; position < models.size(); position++) {
-            if (!models.get(position).equals(model)) {
-                machine.note(ApplianceText.OTHER_MODEL, position + 1, models.get(position), model);
+            String had = models.get(position);
+            String own = nearestModel(had, available, substitute);
+            if (!own.equals(model)) {
+                machine.adapterModels.put(position, own);
+            }
+            if (!own.equals(had)) {
+                machine.note(ApplianceText.OTHER_MODEL, position + 1, had, own);
             }
         }
         return model;

@@ -18,8 +18,9 @@ final class Libvirt {
     private static final Pattern UNIT = Pattern.compile("(?i)b|bytes?|([kmgt])(ib|b)?");
 
     /** Elements that are read, that only describe, or that every VM here has too. */
-    private static final String READ = "name|title|description|metadata|memory|currentMemory|vcpu|os|devices|features"
-            + "|clock|resource|seclabel|pm|on_poweroff|on_reboot|on_crash";
+    private static final String READ =
+            "name|uuid|hwuuid|title|description|metadata|memory|currentMemory|vcpu|os|devices|features"
+                    + "|clock|resource|seclabel|pm|on_poweroff|on_reboot|on_crash";
 
     private static final String GIVEN_DEVICES =
             "disk|emulator|controller|graphics|video|console|channel|memballoon|audio";
@@ -80,6 +81,7 @@ final class Libvirt {
                 .findFirst()
                 .orElse(!domain.all("hyperv").isEmpty());
         readClock();
+        machine.biosUuid = domain.text(domain.child("hwuuid").isPresent() ? "hwuuid" : "uuid");
         KvmDevices kvm = machine.ofKvm(os.attribute("type", "machine").contains("q35"));
         drives().forEach(drive -> drive(drive, kvm));
         devices.children().forEach(device -> device(device, kvm));

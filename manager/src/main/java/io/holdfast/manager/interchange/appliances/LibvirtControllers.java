@@ -57,6 +57,7 @@ final class LibvirtControllers {
         return switch (model) {
             case "", "auto", "lsilogic" -> "lsi";
             case "lsisas1078" -> "megasas";
+            case "lsisas1068" -> "mptsas";
             case "vmpvscsi" -> "pvscsi";
             default -> model.startsWith("virtio") ? KvmDevices.VIRTIO_SCSI : model;
         };

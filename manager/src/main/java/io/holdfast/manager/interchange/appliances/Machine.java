@@ -1,7 +1,10 @@
 package io.holdfast.manager.interchange.appliances;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.inventory.NetworkAddress;
+import io.holdfast.manager.compute.vmdefinition.Belonging;
+import io.holdfast.manager.compute.vmdefinition.VmDefinition;
 import io.holdfast.protocol.disk.FileKind;
 import io.holdfast.protocol.disk.Vmdk;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +12,9 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +46,9 @@ final class Machine {
 
     /** The names of devices that have no counterpart here. */
     final List<String> leftOut = new ArrayList<>();
+
+    /** By their positions, the adapters that have another model than the VM. */
+    final Map<Integer, String> adapterModels = new TreeMap<>();
 
     /** Positions of the disks that the file names for the boot, in its order. */
     final List<Integer> bootOrder = new ArrayList<>();
@@ -75,6 +83,9 @@ final class Machine {
 
     final Api.NewHardware hardwareSettings = new Api.NewHardware();
 
+    /** Of its firmware, as the file has it. Empty: it names none, or one that stays behind. */
+    String biosUuid = "";
+
     private Api.@Nullable Text refusal;
 
     /** It surely has virtio drivers. */
@@ -96,6 +107,14 @@ final class Machine {
         machine.cpuCores = 2;
         machine.memoryBytes = 2L << 30;
         return machine;
+    }
+
+    /** Reads a platform's word for the firmware. A guest would not boot with a wrong guess. */
+    static boolean isUefi(String file, String word) {
+        if (!word.matches("(?i)|bios|u?efi")) {
+            throw ApplianceText.BAD_VALUE.refusal(file, "firmware", word);
+        }
+        return word.matches("(?i)u?efi");
     }
 
     /** Marks it as a guest of KVM, whose reader then names its devices. */
@@ -252,13 +271,14 @@ final class Machine {
         notes.add(text);
     }
 
-    /** @param macs that are in use; gets those of this VM */
-    Api.ApplianceVm view(Set<String> macs) {
+    /** @param taken the MAC addresses and the BIOS UUIDs that are in use; gets those of this VM */
+    Api.ApplianceVm view(Set<String> taken) {
+        keepBiosUuid(taken);
         List<Api.Nic> nics = new ArrayList<>();
         List<Long> disconnected = new ArrayList<>();
         for (Card card : cards) {
             if (card.connected() || keepsDisconnected) {
-                nics.add(nic(card, macs).connected(card.connected() ? null : false));
+                nics.add(nic(card, taken).connected(card.connected() ? null : false));
             } else {
                 disconnected.add((long) nics.size() + disconnected.size());
                 note(ApplianceText.DISCONNECTED, card.network() + (card.mac().isEmpty() ? "" : ", " + card.mac()));
@@ -308,6 +328,7 @@ final class Machine {
             hardware.diskBus("sata").nicModel("e1000e");
         }
         hardware.setAll(hardwareSettings);
+        adapterModels.forEach((position, model) -> nics.get(position).model(model));
         return new Api.ApplianceVm()
                 .name(name)
                 .described(described)
@@ -321,6 +342,27 @@ final class Machine {
                 .notes(notes)
                 .settings(settings)
                 .refusal(refusal);
+    }
+
+    private void keepBiosUuid(Set<String> taken) {
+        if (biosUuid.isEmpty()) {
+            return;
+        }
+        // Libvirt takes one without hyphens too.
+        String uuid = biosUuid.toLowerCase(Locale.ROOT)
+                .replace("-", "")
+                .replaceFirst("^(.{8})(.{4})(.{4})(.{4})", "$1-$2-$3-$4-");
+        if (!uuid.matches(VmDefinition.BIOS_UUID)) {
+            note(ApplianceText.BIOS_UUID);
+        } else if (taken.add(uuid)) {
+            settings.biosUuid(uuid);
+        } else {
+            note(ApplianceText.TAKEN_UUID, uuid);
+            // As after a restore: it would start beside its original.
+            if (((ObjectNode) settings.json()).remove("schedule") != null) {
+                note(Belonging.SCHEDULE.lackedBy(name));
+            }
+        }
     }
 
     /** UEFI tries them all, and a BIOS only the first. */

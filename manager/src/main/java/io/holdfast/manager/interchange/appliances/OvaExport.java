@@ -1,5 +1,6 @@
 package io.holdfast.manager.interchange.appliances;
 
+import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
@@ -11,6 +12,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.manager.compute.vms.NewVm;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.ClusterLoop;
+import io.holdfast.manager.frame.http.Answers;
 import io.holdfast.manager.frame.http.Doorkeeper;
 import io.holdfast.manager.frame.http.Page;
 import io.holdfast.manager.frame.http.Rights;
@@ -100,8 +102,22 @@ public final class OvaExport {
     }
 
     public static void add(Frame frame) {
-        frame.serve(List.of(Route.get(
-                "/vms/{vm}/ova/content", context -> HostStream.answer(context, new OvaExport(frame, context)::send))));
+        frame.serve(List.of(
+                Route.get("/vms/{vm}/ova", context -> preview(frame, context)),
+                Route.get(
+                        "/vms/{vm}/ova/content",
+                        context -> HostStream.answer(context, new OvaExport(frame, context)::send))));
+    }
+
+    private static void preview(Frame frame, Context context) {
+        var found = frame.directory().vm(context.pathParam("vm"));
+        Vm vm = found.thing();
+        List<Api.Text> notes = new ArrayList<>();
+        OwnSettings.behind(found.loop().state(), vm).forEach(kind -> notes.add(kind.lackedBy(vm.name() + ".ova")));
+        if (!vm.boot().kernel().isEmpty()) {
+            notes.add(ApplianceText.OWN_KERNEL.note());
+        }
+        Answers.json(context, new Api.PreviewExportAnswer().notes(notes));
     }
 
     /** The number of its last run. Every run is stored before it begins, and so is all work on the disks. */

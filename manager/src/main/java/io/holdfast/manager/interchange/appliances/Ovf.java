@@ -419,10 +419,10 @@ final class Ovf {
     }
 
     /** The standard knows no firmware. Each platform says it in its own way. */
-    private static String firmware(Node system) {
+    private String firmware(Node system) {
         Map<String, String> vmware = new HashMap<>();
         system.all("Config", "ExtraConfig").forEach(each -> vmware.put(each.attribute("key"), each.attribute("value")));
-        if (vmware.getOrDefault("firmware", "").equalsIgnoreCase("efi")) {
+        if (Machine.isUefi(file, vmware.getOrDefault("firmware", ""))) {
             return isTrue(vmware.getOrDefault("bootOptions.efiSecureBootEnabled", ""))
                             || isTrue(vmware.getOrDefault("uefi.secureBoot.enabled", ""))
                     ? Machine.SECURE_BOOT

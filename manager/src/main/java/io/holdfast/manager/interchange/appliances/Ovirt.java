@@ -64,6 +64,8 @@ final class Ovirt {
                     new KvmDevices.Address(part(card, "bus"), part(card, "slot"), false));
         }
         machine.describe(system.text("Description") + "\n" + system.text("Comment"), List.of());
+        // The guest sees the id of its VM. An export domain has it only here.
+        machine.biosUuid = system.attribute("OperatingSystemSection", "id");
         // Only the clock of Windows goes by it.
         String zone = system.text("TimeZone");
         if (machine.windows && !zone.isEmpty()) {

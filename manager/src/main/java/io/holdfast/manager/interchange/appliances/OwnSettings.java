@@ -7,15 +7,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.GuestDevices.NicModel;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.policy.PolicyRows;
+import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.manager.compute.vmdefinition.Belonging;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
 import io.holdfast.manager.compute.vms.NewVm;
 import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.problem.Texts;
-import io.holdfast.manager.frame.problem.Words;
+import io.holdfast.manager.frame.view.PolicyFields;
 import io.holdfast.manager.frame.view.VmView;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +43,8 @@ final class OwnSettings {
      * Anybody can write such a section. So it names nothing of this cluster, such as a VM to copy or a host's device.
      */
     private static final Set<String> FIELDS = Stream.concat(
-                    Stream.of("name", "folder", "slots", "diskIds"), VmDefinition.exportedSettingNames().stream())
+                    Stream.of("name", "folder", "slots", "diskIds", "schedule", "snapshotPlan", "policy"),
+                    VmDefinition.exportedSettingNames().stream())
             .collect(Collectors.toUnmodifiableSet());
 
     private static final Set<String> HARDWARE_FIELDS = Set.of(
@@ -92,6 +96,13 @@ final class OwnSettings {
                                 ? ""
                                 : rights.folders().get().path(vm.folder()))
                 .diskIds(ids)
+                .policy(vm.ha().policy() instanceof PolicyRows rows ? PolicyFields.view(rows) : null)
+                .snapshotPlan(
+                        state.snapshotPlans().get(vm.id()) instanceof SnapshotPlan plan
+                                ? new Api.SnapshotPlan()
+                                        .everyMinutes(plan.everyMinutes())
+                                        .keep(plan.keep())
+                                : null)
                 .slots(slots(vm, positions));
         all.retain(FIELDS);
         Api.Hardware hardware = VmView.hardware(state, vm.hardware())
@@ -102,24 +113,51 @@ final class OwnSettings {
                         .toList());
         all.set("hardware", ((ObjectNode) hardware.json()).retain(HARDWARE_FIELDS));
 
-        Belonging.of(state, vm).keySet().stream()
-                .filter(kind -> kind != Belonging.TAGS && kind != Belonging.NOTES)
-                .forEach(kind -> all.withArray("behind").add(kind.name()));
+        behind(state, vm).forEach(kind -> all.withArray("behind").add(kind.name()));
+        for (int at = 0; at < vm.nics().size(); at++) {
+            if (vm.nics().get(at).model() instanceof NicModel own) {
+                all.withObjectProperty("nicModels").put("nic" + at, Texts.code(own));
+            }
+        }
         IntStream.range(0, disks.size())
                 .filter(at -> disks.get(at).readOnly())
                 .forEach(at -> all.withArray("readOnly").add(at));
         if (vm.hardware().firmware().uefi()) {
             all.put("firmwareFile", OvfWriter.firmwareFile(vm)).put("withTpm", withTpm);
         }
-        return all.put("encrypted", vm.encrypted())
+        return all.put("biosUuid", vm.guestUuid())
+                .put("encrypted", vm.encrypted())
                 .put("ownKernel", !vm.boot().kernel().isEmpty())
                 .toString();
+    }
+
+    /** What this VM has, and its OVA lacks. */
+    static List<Belonging> behind(State state, Vm vm) {
+        return Belonging.of(state, vm).keySet().stream()
+                .filter(OwnSettings::staysBehind)
+                .toList();
+    }
+
+    /** No default, so a new kind must be decided. */
+    private static boolean staysBehind(Belonging kind) {
+        return switch (kind) {
+            case TAGS, NOTES, SCHEDULE, SNAPSHOT_PLAN, POLICY_ROWS -> false;
+            // It can hold passwords.
+            case SEED, CUSTOMIZATION -> true;
+            // Parts of a switch, whose rules for all VMs stand between them. No unsigned file may change that.
+            case FIREWALL, ADDRESSES -> true;
+            // They name other VMs, hosts, sites or files of this cluster.
+            case RULES, SERVICES, REPLICATION, HOLD, DISCS, DEVICES -> true;
+            // The disks of an OVA have one state.
+            case SNAPSHOTS -> true;
+        };
     }
 
     private static List<Api.NewVm.SlotsItem> slots(Vm vm, Map<String, String> positions) {
         return Slots.of(vm).all().stream()
                 .filter(slot -> positions.containsKey(slot.device())
-                        || slot.device().matches("scsi|lsi|megasas|pvscsi|usb|serial|balloon|dmi|(sata|bridge)\\d+"))
+                        || slot.device()
+                                .matches("scsi|lsi|megasas|pvscsi|mptsas|usb|serial|balloon|dmi|(sata|bridge)\\d+"))
                 .map(slot -> new Api.NewVm.SlotsItem()
                         .device(positions.getOrDefault(slot.device(), slot.device()))
                         .pci(slot.pci() % Slot.BRIDGED)
@@ -145,13 +183,15 @@ final class OwnSettings {
         }
         machine.keepsDisconnected = true;
         machine.tpm = all.at("/hardware/tpm").asBoolean();
-        machine.settings.setAll(new Api.NewVm(
-                known(all, FIELDS, "hardware|behind|readOnly|encrypted|ownKernel|firmwareFile|withTpm", foreign)));
+        machine.settings.setAll(new Api.NewVm(known(
+                all,
+                FIELDS,
+                "hardware|biosUuid|nicModels|behind|readOnly|encrypted|ownKernel|firmwareFile|withTpm",
+                foreign)));
         machine.hardwareSettings.setAll(new Api.NewHardware(known(all.path("hardware"), HARDWARE_FIELDS, "", foreign)));
         for (Belonging kind : Belonging.values()) {
             if (all.path("behind").valueStream().anyMatch(name -> name.asText().equals(kind.name()))) {
-                machine.note(Words.fill("behind-" + Texts.code(kind), kind.english(), kind.chinese(), machine.name, "…")
-                        .text());
+                machine.note(kind.lackedBy(machine.name));
             }
         }
         all.path("readOnly")
@@ -163,7 +203,12 @@ final class OwnSettings {
             machine.firmwareState = disks.inFile(name, 0);
             machine.keepsTpm = all.path("withTpm").asBoolean();
         }
-        machine.note(ApplianceText.BIOS_UUID);
+        machine.biosUuid = all.path("biosUuid").asText();
+        for (int position = 0; position < machine.cards.size(); position++) {
+            if (all.at("/nicModels/nic" + position).textValue() instanceof String model) {
+                machine.adapterModels.put(position, model);
+            }
+        }
         if (all.path("encrypted").asBoolean()) {
             machine.note(ApplianceText.WAS_ENCRYPTED);
         }

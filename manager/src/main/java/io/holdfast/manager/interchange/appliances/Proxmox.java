@@ -187,6 +187,9 @@ final class Proxmox {
         }
         machine.readArchitecture(text("arch"));
         readFirmware();
+        Map<String, String> identity = options("smbios1", "uuid");
+        machine.biosUuid = identity.getOrDefault("uuid", "");
+        offerRest("smbios1", identity, "uuid|base64");
         Map<String, String> chipset = options("machine", "type");
         String type = oneOf("machine", chipset.getOrDefault("type", ""), "(pc|q35|virt)([-+][\\w.+-]*)?");
         KvmDevices kvm = machine.ofKvm(type.contains("q35"));
@@ -409,7 +412,7 @@ final class Proxmox {
                 machine.leftOut.add(key);
             } else if (!key.matches("meta|digest|parent|scsihw|agent|serial0")
                     && !(key + value).matches("(numa|onboot|template)0")) {
-                settings.offer(key.equals("smbios1") ? "uuid" : key, value);
+                settings.offer(key, value);
             }
         }
         settings.noteTheRest();

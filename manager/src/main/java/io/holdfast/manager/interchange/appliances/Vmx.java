@@ -88,7 +88,7 @@ final class Vmx {
         machine.windows = text("guestos").matches("(?s)(win|arm-win|longhorn).*");
         machine.readArchitecture(text("guestos"));
         machine.tpm = isTrue("vtpm.present") || text("managedvm.autoaddvtpm").equalsIgnoreCase("software");
-        if (text("firmware").equalsIgnoreCase("efi")) {
+        if (Machine.isUefi(file, text("firmware"))) {
             machine.firmware = isTrue("uefi.secureboot.enabled") ? Machine.SECURE_BOOT : Machine.UEFI;
         }
         keys(DRIVE).stream()

@@ -65,7 +65,7 @@ final class Xen {
         if (paravirtual) {
             machine.refuse(ApplianceText.PARAVIRTUAL, machine.name);
         }
-        if ("uefi".equals(boot.get("firmware"))) {
+        if (Machine.isUefi(machine.name, boot.getOrDefault("firmware", ""))) {
             machine.firmware = "true".equals(platform.get("secureboot")) ? Machine.SECURE_BOOT : Machine.UEFI;
             // Then it depends on the certificates of its pool.
             if ("auto".equals(platform.get("secureboot"))) {

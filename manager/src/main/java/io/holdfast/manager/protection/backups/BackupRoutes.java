@@ -407,7 +407,8 @@ public record BackupRoutes(
                     ? nic.mac()
                     : NewVm.mac(vm.id(), nics.size(), taken);
             taken.add(mac);
-            nics.add(new Nic(network.isEmpty() ? nic.network() : network, mac, nic.connected() && !disconnected));
+            nics.add(new Nic(
+                    network.isEmpty() ? nic.network() : network, mac, nic.connected() && !disconnected, nic.model()));
         }
         // A passed card would reach the original's network.
         Vm apart = disconnected || !network.isEmpty()

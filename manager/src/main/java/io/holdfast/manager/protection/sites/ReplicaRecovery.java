@@ -366,12 +366,14 @@ final class ReplicaRecovery {
                                                 SecretBox.hmac(task.id().getBytes(StandardCharsets.UTF_8), nic.mac()),
                                                 0,
                                                 3),
-                        false))
+                        false,
+                        nic.model()))
                 .toList();
         return vm.but()
                 .id(new VmId(task.id()))
                 .name(order.newName())
                 .displayName("")
+                .biosUuid("")
                 .build()
                 .withNics(nics);
     }

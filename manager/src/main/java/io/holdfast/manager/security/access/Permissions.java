@@ -242,6 +242,7 @@ public final class Permissions {
             operator          GET    /volumes/{volume}/content                       cluster
             operator          PUT    /volumes/{volume}/content                       cluster  one
             operator          POST   /volumes/{volume}/actions/resume-upload        cluster  one
+            operator          GET    /vms/{vm}/ova                                  cluster
             operator          GET    /vms/{vm}/ova/content                          cluster
             operator          POST   /vms/{vm}/disk-exports                                  one
             operator          POST   /vms/{vm}/disk-exports/{checkpoint}/actions/close  one

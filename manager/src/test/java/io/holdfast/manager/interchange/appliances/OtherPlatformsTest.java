@@ -107,6 +107,7 @@ class OtherPlatformsTest extends CallersFolder {
         assertThat(vm.hardware().bootOrder()).containsExactly("disk", "cdrom", "network");
         assertThat(cards(vm)).containsExactly("vmbr0 bc:24:11:00:00:01", "vmbr0.42 bc:24:11:00:00:02 down");
         assertThat(vm.settings().notes()).isEqualTo("Shop: 账务");
+        assertThat(vm.cards()).extracting(Api.Nic::model).containsExactly("", "e1000");
         assertThat(vm.settings().tags()).containsExactly("prod");
         assertThat(notes(vm))
                 .contains(
@@ -118,7 +119,6 @@ class OtherPlatformsTest extends CallersFolder {
                         "c++",
                         "here: before",
                         "next start",
-                        "from e1000 to virtio",
                         "their bridge",
                         "not imported: vm-102-disk-0.raw.");
 

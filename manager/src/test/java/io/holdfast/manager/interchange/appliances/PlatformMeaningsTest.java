@@ -1,6 +1,7 @@
 package io.holdfast.manager.interchange.appliances;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.api.Api;
 import java.io.IOException;
@@ -118,6 +119,62 @@ class PlatformMeaningsTest extends CallersFolder {
                 .isEqualTo(bus);
         assertThat(notes(proxmox("scsi0: s:a", "scsihw: " + ofProxmox, "bios: ovmf")))
                 .contains("from " + ofProxmox + " to sata");
+    }
+
+    @Test
+    void anUnknownFirmwareIsNoBios() throws IOException {
+        write("a.vmx", "memsize = 64\nfirmware = \"efi.\"");
+        refused("a.vmx", "firmware has the value \"efi.\"");
+        for (String setting :
+                List.of("<Config key='firmware' value='coreboot'/>", xen("HVM_boot_params", "firmware=coreboot"))) {
+            assertThatThrownBy(() -> ovf(setting)).hasMessageContaining("coreboot");
+        }
+    }
+
+    @Test
+    void lsiSasStays() throws IOException {
+        Api.ApplianceVm vm = domain("", "<controller type='scsi' model='lsisas1068'/>" + drive("a", "sda"));
+        assertThat(vm.hardware().diskBus()).isEqualTo("mptsas");
+    }
+
+    @Test
+    void eachAdapterKeepsItsModelOrItsDriver() throws IOException {
+        Api.ApplianceVm vm = proxmox(
+                "net0: rtl8139",
+                "net1: virtio",
+                "net2: e1000-82540em",
+                "net3: e1000-82545em",
+                "net4: pcnet",
+                "net5: rtl8139");
+        assertThat(vm.hardware().nicModel()).isEqualTo("rtl8139");
+        assertThat(vm.cards()).extracting(Api.Nic::model).containsExactly("", "virtio", "e1000", "e1000", "e1000e", "");
+        assertThat(notes(vm))
+                .contains("4 changes from e1000-82545em to e1000.", "5 changes from pcnet")
+                .doesNotContain("2 changes", "3 changes");
+    }
+
+    @Test
+    void aGuestOfKvmKeepsItsBiosUuidUnlessAVmHasIt() throws IOException {
+        String uuid = "0a1b2c3d-0000-4000-8000-00000000000f";
+        String other = "<uuid>11111111-0000-4000-8000-000000000000</uuid>";
+        String ofOvirt = "<Section type='ovf:OperatingSystemSection_Type' id='" + uuid + "'/>" + disk("a", "");
+        assertThat(List.of(
+                        proxmox("smbios1: base64=1,uuid=" + uuid),
+                        domain("<uuid>0A1B2C3D00004000800000000000000F</uuid>", ""),
+                        domain(other + "<hwuuid>" + uuid + "</hwuuid>", ""),
+                        ovf(ofOvirt, "disk-interface='VirtIO'")))
+                .allSatisfy(vm -> {
+                    assertThat(vm.settings().biosUuid()).isEqualTo(uuid);
+                    assertThat(notes(vm)).doesNotContain("BIOS UUID", "smbios1");
+                });
+        assertThat(notes(proxmox("smbios1: serial=QQ==,uuid=" + uuid))).contains("smbios1.serial");
+        assertThat(notes(proxmox("smbios1: uuid=00000000-0000-0000-0000-000000000000")))
+                .contains("new BIOS UUID");
+
+        macsInUse.add(uuid);
+        Api.ApplianceVm second = proxmox("smbios1: uuid=" + uuid);
+        assertThat(second.settings().hasBiosUuid()).isFalse();
+        assertThat(notes(second)).contains(uuid + " is in use here");
     }
 
     private static String slots(Api.ApplianceVm vm) {
