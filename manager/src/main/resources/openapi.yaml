@@ -7145,7 +7145,7 @@ components:
         plainOriginals: {type: array, items: {type: string}, description: 'Names of the plain volumes that its encrypted disks have left behind. Absent: none'}
         recoveryPlan: {type: string, description: 'That replicates it. Empty: none does'}
         nestedVirtualization: {type: boolean, description: 'Its guest can be a hypervisor, from its next start on. Default: false'}
-        biosUuid: {type: string, description: 'The SMBIOS UUID that it has kept at its import. Absent: its guest sees its id'}
+        biosUuid: {type: string, description: 'The SMBIOS UUID that it has kept at its import or restore. Absent: its guest sees its id'}
         cpuShares: {$ref: '#/components/schemas/CpuShares'}
         cpuReservationMillicores: {$ref: '#/components/schemas/CpuReservation'}
         schedule: {$ref: '#/components/schemas/PowerSchedule'}

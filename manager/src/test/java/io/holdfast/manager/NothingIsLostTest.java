@@ -329,6 +329,17 @@ class NothingIsLostTest extends BackupRoutesRig {
     }
 
     @Test
+    void aVmThatIsRestoredInItsPlaceKeepsItsBiosUuid() {
+        String uuid = vm("web").guestUuid();
+        String backup = ended(backUp(), "done");
+        send(204, "DELETE", "/vms/web", "");
+        assertThat(restore(backup, "{'name': 'other'}").toString()).doesNotContain("biosUuid");
+        restore(backup, "{}");
+        assertThat(vm("web").id().value()).isNotEqualTo(uuid);
+        assertThat(vm("web").guestUuid()).isEqualTo(uuid);
+    }
+
+    @Test
     void noTwoVmsHaveOneBiosUuid() {
         String uuid = "0a1b2c3d-0000-4000-8000-00000000000f";
         String body =

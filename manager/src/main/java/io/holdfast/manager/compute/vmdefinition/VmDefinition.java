@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
+import io.holdfast.core.decision.placement.AgentLevels;
 import io.holdfast.core.derivation.Derivation;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Datastore;
@@ -302,10 +303,19 @@ public final class VmDefinition {
     }
 
     /** Returns the restored VM. {@code datastores} finds the target of a disk by the name of its former datastore. */
-    public Restored vm(VmId id, String name, Function<String, Datastore> datastores) {
+    public Restored vm(State state, VmId id, String name, Function<String, Datastore> datastores) {
         Restored restored = derive(Derivation.RESTORE, Vm.blank(id, name), datastores);
         // Under another name it is another computer.
-        return name.equals(name()) ? restored : new Restored(restored.vm().withBiosUuid(""), restored.volumes());
+        String uuid = name.equals(name()) ? formerUuid(state, restored.vm()) : "";
+        return new Restored(restored.vm().withBiosUuid(uuid), restored.volumes());
+    }
+
+    /** Its guest has seen the id of the original. During an upgrade, to keep that would bar the VM from some hosts. */
+    private String formerUuid(State state, Vm restored) {
+        boolean keepsId = restored.biosUuid().isEmpty()
+                && vmId().matches(BIOS_UUID)
+                && state.health().values().stream().noneMatch(host -> AgentLevels.isBelow(host, AgentLevels.FIRST));
+        return keepsId ? vmId() : restored.biosUuid();
     }
 
     /** Returns the VM that inherits from the described one, with new volumes for all its disks. */

@@ -313,7 +313,7 @@ public record BackupRoutes(
         if (disk.isEmpty()) {
             VmId id = Lineage.ofRestored(
                     Writes.id(context), definition.vmId(), name.equals(definition.name()), tasks.vms());
-            VmDefinition.Restored restored = definition.vm(id, name, target);
+            VmDefinition.Restored restored = definition.vm(loop.state(), id, name, target);
             if (!restored.vm().boot().equals(Boot.FROM_DISK)) {
                 // A kernel is any file of a host, and the guest can read it.
                 Rights.present().requireAdministrator("boot");
@@ -414,6 +414,9 @@ public record BackupRoutes(
         Vm apart = disconnected || !network.isEmpty()
                 ? vm.withHardware(vm.hardware().withPassthrough(List.of()))
                 : vm;
-        return apart.withNics(nics);
+        boolean uuidTaken = tasks.clusters().states().stream()
+                .flatMap(state -> state.vms().values().stream())
+                .anyMatch(other -> other.guestUuid().equals(vm.biosUuid()));
+        return apart.withNics(nics).withBiosUuid(uuidTaken ? "" : vm.biosUuid());
     }
 }

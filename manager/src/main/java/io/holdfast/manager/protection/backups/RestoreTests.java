@@ -44,7 +44,10 @@ public record RestoreTests(BackupTasks tasks, RestoreSteps steps) {
         VmDefinition definition = tasks.client().definition(job.repository, backupId, false);
         VmId id = new VmId(UUID.randomUUID().toString());
         VmDefinition.Restored restored = definition.vm(
-                id, "restore-test-" + id.value().substring(0, 8), name -> VmDefinition.datastore(loop.state(), name));
+                loop.state(),
+                id,
+                "restore-test-" + id.value().substring(0, 8),
+                name -> VmDefinition.datastore(loop.state(), name));
         Vm vm = restored.vm()
                 .withNics(List.of())
                 .withHardware(restored.vm().hardware().withPassthrough(List.of()))

@@ -282,7 +282,7 @@ public record SiteRecovery(BackupTasks tasks, RestoreSteps steps) {
 
     private static VmDefinition.Restored restored(
             VmDefinition definition, State state, RecoveryPlan plan, VmId id, String name) {
-        return definition.vm(id, name, former -> {
+        return definition.vm(state, id, name, former -> {
             String wanted = plan.datastore().isEmpty() ? former : plan.datastore();
             Datastore found = VmDefinition.datastore(state, wanted);
             if (!found.name().equals(wanted)) {
