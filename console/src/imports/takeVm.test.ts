@@ -104,3 +104,20 @@ it("a read-only disk stays so, and the firmware's state comes only with the same
   await takeOwn("secure-boot");
   expect(JSON.stringify(post.mock.lastCall)).not.toMatch(/firmwareVolume/);
 });
+
+it.each([true, false])(
+  "the BIOS UUID goes with the MAC addresses (%s), and an adapter keeps its model",
+  async (keepMacs) => {
+    const post = manager();
+    const ofKvm: ApplianceVm = {
+      ...source,
+      disks: [],
+      cards: [{ network: "vmbr0", model: "rtl8139" }],
+      settings: { biosUuid: "0a1b" },
+    };
+    await takeVm([], ofKvm, { ...wanted, keepMacs }, { onProgress() {}, signal: new AbortController().signal });
+    const sent = JSON.stringify(post.mock.calls.at(-1));
+    expect(sent).toContain('"model":"rtl8139"');
+    expect(sent.includes('"biosUuid":"0a1b"')).toBe(keepMacs);
+  },
+);

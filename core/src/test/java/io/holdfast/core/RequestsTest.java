@@ -41,6 +41,14 @@ import org.junit.jupiter.api.Test;
 class RequestsTest {
     private final World world = new World(2).withVms(1);
 
+    @Test
+    void aVmBesideItsOriginalDoesNotGetItsBiosUuid() {
+        Vm copy = World.machine(2).withBiosUuid(World.machine(1).guestUuid());
+        assertThat(world.request(new Request.AddVm(copy))).isNull();
+        assertThat(Objects.requireNonNull(world.state.vms().get(copy.id())).biosUuid())
+                .isEmpty();
+    }
+
     private void refused(Request request, Rejected.Code code, String field, Refusal message) {
         Rejected rejected = world.request(request);
         ObjectAssert<Rejected> check = assertThat(rejected).as(request.toString());
