@@ -47,6 +47,7 @@ public final class SanHost implements AutoCloseable {
     private Optional<Path> kernel = Optional.empty();
     private List<String> drives = List.of();
     private String beforeAgent = "true";
+    private List<String> morePortals = List.of();
     private boolean storesWatchdog;
     private int spareMebibytes;
 
@@ -109,6 +110,11 @@ public final class SanHost implements AutoCloseable {
         kernel = Optional.of(otherKernel);
         drives = moreDrives;
         beforeAgent = script;
+    }
+
+    /** From its next start on, it also logs in to the targets behind these addresses. */
+    public void alsoLogIn(List<String> portals) {
+        morePortals = portals;
     }
 
     /** Begins to boot. The VM ends with the calling thread. Does nothing when it has power. */
@@ -175,7 +181,8 @@ public final class SanHost implements AutoCloseable {
     private void startSystem(String more) {
         Path script = lab.programs().home().resolve(".tools/lab/guest-source/san-host.sh");
         Path packages = storage.equals("nfs") ? NfsServer.packages(lab.programs()) : packages(lab.programs());
-        run("bash " + script + " " + number + " " + packages + " " + storage + more);
+        run("MORE_PORTALS='" + String.join(" ", morePortals) + "' bash " + script + " " + number + " " + packages + " "
+                + storage + more);
     }
 
     public synchronized String run(String script) {

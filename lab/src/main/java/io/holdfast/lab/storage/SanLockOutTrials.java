@@ -4,11 +4,13 @@ import static io.holdfast.lab.system.LabException.require;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.kernels.LioArray;
 import io.holdfast.lab.kernels.SanHost;
 import io.holdfast.lab.machines.CountingGuest;
 import io.holdfast.lab.machines.Network;
 import io.holdfast.lab.system.Waiting;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -16,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * the array stands between a hung host's guest and its successor.
  */
 record SanLockOutTrials(SanTrials san, ManagerClient api) {
-    static final List<String> CASES = List.of("san-reserved-path", "san-locked-out", "san-power-and-bmc");
+    static final List<String> CASES = List.of("san-reserved-path", "san-locked-out", "san-power-and-bmc", "san-held-write");
 
     /** Shorter than the lease's expiry. With the default, the expiry would be the proof. */
     static final int PATIENCE_MILLIS = 3000;
@@ -33,7 +35,28 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
     StorageTrials.Result powerCut(CountingGuest guest, SanHost host) {
         AtomicLong millis = new AtomicLong();
         guest.longestPause(() -> millis.set(lockOut(host, host::close)));
+        requireDrained();
         return new StorageTrials.Result(millis.get(), "until the start is commanded; proof locked-out");
+    }
+
+    /** The array itself holds the guest's last write. It must land before the next guest writes, or never. */
+    StorageTrials.Result heldWrite(CountingGuest guest, SanHost host, LioArray array) {
+        AtomicLong millis = new AtomicLong();
+        guest.longestPause(() -> {
+            array.holdWrites();
+            int last = guest.count();
+            long landedNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LioArray.HOLD_MILLIS + 1000);
+            millis.set(lockOut(host, host::close));
+            san.until(() -> System.nanoTime() - landedNanos > 0 && guest.count() > last + 20, "the guest stands still");
+        });
+        require(millis.get() > LioArray.HOLD_MILLIS - 2000, "the start has not waited for the held write");
+        return new StorageTrials.Result(millis.get(), "until the start is commanded; it has waited for the held write");
+    }
+
+    /** So no restart waits for writes in flight. The two hosts take turns, and only one has held the reservation. */
+    private void requireDrained() {
+        String story = api.get("/failovers/latest").toString();
+        require(story.contains("preempted and aborted"), "the array has not ended the host's writes: " + story);
     }
 
     /** Agent and keeper stand still and the management cable is out. The guest runs on, over both of its paths. */
@@ -46,6 +69,7 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
                 host.pull(Network.MANAGEMENT);
                 host.run("kill -STOP $(pidof java)");
             }));
+            requireDrained();
             int last = guest.count();
             require(last > before, "the guest has not outlived its keeper");
             requireRefused(host, qemu);

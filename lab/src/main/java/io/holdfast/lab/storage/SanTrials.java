@@ -8,6 +8,7 @@ import io.holdfast.cli.output.Terminal;
 import io.holdfast.lab.Cluster;
 import io.holdfast.lab.Lab;
 import io.holdfast.lab.client.ManagerClient;
+import io.holdfast.lab.kernels.LioArray;
 import io.holdfast.lab.kernels.SanHost;
 import io.holdfast.lab.kernels.SmallCluster;
 import io.holdfast.lab.machines.CountingGuest;
@@ -22,12 +23,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
  * The cases of {@code lab bench storage} on a SAN. Two {@link SanHost}s reach tgt over two networks. They have no BMC,
- * so the lease is the only proof against a dead one.
+ * so the lease is the only proof against a dead one. With reservations, the datastore is on a {@link LioArray}.
  */
 public final class SanTrials implements AutoCloseable {
     static final List<String> CASES = List.of(
@@ -53,31 +55,35 @@ public final class SanTrials implements AutoCloseable {
     private static final int OF_ONE_HOST = 3;
     private static final int OF_ONE_NETWORK = 4;
 
+    private static final int LIO_ADDRESS = 3;
+
     private final SmallCluster small;
     private final Lab lab;
     private final Cluster cluster;
     private final ManagerClient api;
     private final Terminal terminal;
     private final List<SanHost> hosts;
-    private final boolean reserved;
+    private final Optional<LioArray> lio;
     private int falls;
 
     /** @param reserved for the cases of {@link SanLockOutTrials} */
     public SanTrials(Terminal terminal, boolean reserved) {
         this.terminal = terminal;
-        this.reserved = reserved;
         small = new SmallCluster("iscsi", !reserved);
         lab = small.lab();
         cluster = small.cluster();
         api = lab.client();
         hosts = small.hosts();
+        lio = reserved
+                ? Optional.of(new LioArray(lab.programs(), lab.fabric(), LIO_ADDRESS, lun(SHARED, 1), LUN_BYTES))
+                : Optional.empty();
     }
 
     /** Boots the hosts, has bad LUNs refused, adds a good one, and starts the guest from an upload. */
     public void setUp() throws IOException {
         try (Progress progress = new Progress(terminal)) {
             Cluster.step(progress, "manager", _ -> cluster.startManager());
-            if (reserved) {
+            if (lio.isPresent()) {
                 lab.client()
                         .patch(
                                 "/clusters/" + Cluster.CLUSTER,
@@ -102,13 +108,17 @@ public final class SanTrials implements AutoCloseable {
         serve(OF_ONE_NETWORK, 1, PATHS[0].address(0) + "/24");
         Shell.run("mkfs.ext4", "-q", lun(SHARED, 3).toString());
         lab.storage().administer("tgtadm --lld iscsi --op delete --mode target --tid 1");
+        lio.ifPresent(array -> {
+            array.start();
+            hosts.forEach(host -> host.alsoLogIn(array.portals()));
+        });
         return small.addHosts();
     }
 
     private void serve(int target, int luns, String... initiators) {
         String tgtadm = "tgtadm --lld iscsi --tid " + target + " --op ";
         StringBuilder script = new StringBuilder(tgtadm + "new --mode target -T " + StorageServer.TARGET + target);
-        for (int number = 1; number <= luns; number++) {
+        for (int number = onLio(target, 1) ? 2 : 1; number <= luns; number++) {
             Path file = lun(target, number);
             script.append("\ntruncate -s " + LUN_BYTES + " " + file + "\n")
                     .append(tgtadm + "new --mode logicalunit --lun " + number + " -b " + file);
@@ -125,11 +135,19 @@ public final class SanTrials implements AutoCloseable {
 
     private JsonNode post(String name, int target, int number) {
         String wwid = wwid(target, number);
-        return api.addDatastore(name, "san", Map.of("wwid", wwid, "reservations", reserved, "thin", number != 2));
+        // LIO gets its reservations by the trial, as by default.
+        Map<String, ?> lun = onLio(target, number)
+                ? Map.of("wwid", wwid)
+                : Map.of("wwid", wwid, "reservations", false, "thin", number != 2);
+        return api.addDatastore(name, "san", lun);
     }
 
-    private static String wwid(int target, int number) {
-        return String.format(Locale.ROOT, "360000000000000000e0000000%03x%04x", target, number);
+    private boolean onLio(int target, int number) {
+        return lio.isPresent() && target == SHARED && number == 1;
+    }
+
+    private String wwid(int target, int number) {
+        return onLio(target, number) ? LioArray.WWID : String.format(Locale.ROOT, "360000000000000000e0000000%03x%04x", target, number);
     }
 
     /** These hosts keep nothing over a power cut. */
@@ -186,7 +204,7 @@ public final class SanTrials implements AutoCloseable {
         post(name, SHARED, number);
         awaitPaths(name);
         awaitTimes(number);
-        if (reserved) {
+        if (lio.isPresent()) {
             // The first host may reserve the LUN before the second has registered. Its writes are refused until then.
             new SanLockOutTrials(this, api).awaitReady();
         }
@@ -240,7 +258,7 @@ public final class SanTrials implements AutoCloseable {
         small.boot();
         awaitPaths(datastore());
         SanLockOutTrials lockOut = new SanLockOutTrials(this, api);
-        if (reserved) {
+        if (lio.isPresent()) {
             lockOut.awaitReady();
         }
         cluster.liftHolds();
@@ -249,6 +267,7 @@ public final class SanTrials implements AutoCloseable {
         StorageTrials.Result result = switch (name) {
             case "san-locked-out" -> lockOut.hang(guest, host);
             case "san-power-and-bmc" -> lockOut.powerCut(guest, host);
+            case "san-held-write" -> lockOut.heldWrite(guest, host, lio.orElseThrow());
             case "san-path", "san-reserved-path" ->
                 onePath(guest, host, PATHS[Seed.current().turn(name, trial) % 2]);
             case "san-encrypted" -> new SanEncryptionTrial(this, lab).run(lun(SHARED, 1), trial);
@@ -343,5 +362,6 @@ public final class SanTrials implements AutoCloseable {
     @Override
     public void close() {
         small.close();
+        lio.ifPresent(LioArray::close);
     }
 }

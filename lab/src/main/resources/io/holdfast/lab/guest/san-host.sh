@@ -3,6 +3,7 @@
 # one, or with an NFS client and Debian's own qemu.conf. A host of the kind kvm has /dev/kvm, leaves iSCSI to QEMU, and
 # logs to /run/out. With listen, libvirt takes connections from the lab's networks.
 # PACKAGES is a folder with Debian's packages unpacked that this machine should not install.
+# MORE_PORTALS names the addresses of a second array.
 set -e
 n=$1
 [ "$3" = kvm ] || tar -C "$2" -c . | tar -C / -x --keep-directory-symlink
@@ -57,7 +58,7 @@ if [ "$3" = iscsi ]; then
   /lib/systemd/systemd-udevd --daemon
   iscsid
   multipathd
-  for portal in 10.77.2.2 10.77.3.2; do iscsiadm -m discovery -t sendtargets -p $portal; done
+  for portal in 10.77.2.2 10.77.3.2 ${MORE_PORTALS:-}; do iscsiadm -m discovery -t sendtargets -p $portal; done
   iscsiadm -m node --login
   udevadm settle
 fi

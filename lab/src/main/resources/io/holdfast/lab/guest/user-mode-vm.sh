@@ -1,5 +1,5 @@
 #!/bin/bash
-# user-mode-vm.sh PACKAGE CORE MEBIBYTES [TAP,MAC...]: as small-vm.sh, but with User-Mode Linux. Its programs are not emulated.
+# user-mode-vm.sh PACKAGE CORE MEBIBYTES [TAP,MAC | disk=FILE...]: as small-vm.sh, but with User-Mode Linux. Its programs are not emulated.
 # PACKAGE is a folder with Debian's user-mode-linux unpacked. CORE counts among the processors that this script may use.
 set -euo pipefail
 network=--net
@@ -10,7 +10,16 @@ export PATH=/usr/sbin:/usr/bin:/sbin:/bin
 package=$(readlink -f "$1")
 mapfile -t cores < <(taskset --cpu-list --pid $$ | sed 's/.* //; s/,/\n/g' | awk -F- '{ for (n = $1; n <= $NF; n++) print n }')
 cards=()
-for card in "${@:4}"; do cards+=("eth${#cards[@]}=tuntap,$card"); done
+disk=()
+for card in "${@:4}"; do
+  if [[ $card == disk=* ]]; then
+    # It may lie below /run.
+    exec 6<>"${card#*=}"
+    disk=(ubd0=/proc/self/fd/6)
+  else
+    cards+=("eth${#cards[@]}=tuntap,$card")
+  fi
+done
 mount -t tmpfs tmpfs /run
 mkdir -p /run/{share,boot/{bin,dev,ro,rw,new}}
 cd /run
@@ -52,6 +61,6 @@ exec 5<&0
 # Each system call passes between two processes, which takes twice as long between two cores.
 # The kernel's own watchdog needs a helper outside, and would take the place of softdog.
 TMPDIR=/run HOME=/run taskset --cpu-list "${cores[$2 % ${#cores[@]}]}" "$package/usr/bin/linux.uml" "mem=$3M" initrd=initrd \
-  hostfs=/run/share "${cards[@]}" initcall_blacklist=harddog_miscdev_init quiet con=null ssl=null con0=null,fd:2 con1=fd:3,fd:4 \
+  hostfs=/run/share "${cards[@]}" "${disk[@]}" initcall_blacklist=harddog_miscdev_init quiet con=null ssl=null con0=null,fd:2 con1=fd:3,fd:4 \
   3< <(feed <&5) 4>&1 </dev/null >console 2>&1 || true
 cat console >&2

@@ -2,7 +2,6 @@ package io.holdfast.agent.storage.iscsi;
 
 import io.holdfast.agent.lease.LeaseArea;
 import io.holdfast.agent.system.Foreign;
-import io.holdfast.agent.system.LibC;
 import io.holdfast.agent.system.StorageFullException;
 import io.holdfast.protocol.agent.Iscsi;
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -20,7 +19,6 @@ import java.lang.foreign.ValueLayout;
  */
 public final class IscsiLeaseArea implements LeaseArea {
     private static final int CHUNK = 1 << 16;
-    private static final int SYN_RETRIES = 1;
     private static final long IOVEC_BYTES = 16;
     /** A request that fails sooner was refused, and did not time out. */
     private static final long RESET_NANOS = 500_000_000;
@@ -37,20 +35,15 @@ public final class IscsiLeaseArea implements LeaseArea {
         }
     }
 
-    private final Iscsi iscsi;
+    private final IscsiSession session;
     private final int lun;
-    private final String initiator;
-    private final int timeoutSeconds;
     private final Arena arena = Arena.ofShared();
     private final MemorySegment buffer = arena.allocate(CHUNK, LeaseAreaLayout.SECTOR_BYTES);
-    private MemorySegment context = MemorySegment.NULL;
     private int blockBytes;
 
     public IscsiLeaseArea(Iscsi iscsi, String initiator, int timeoutSeconds) {
-        this.iscsi = iscsi;
-        this.lun = iscsi.getLeaseLun();
-        this.initiator = initiator;
-        this.timeoutSeconds = timeoutSeconds;
+        lun = iscsi.getLeaseLun();
+        session = new IscsiSession(iscsi, lun, initiator, timeoutSeconds);
     }
 
     @Override
@@ -58,7 +51,7 @@ public final class IscsiLeaseArea implements LeaseArea {
         byte[] bytes = new byte[length];
         for (int done = 0; done < length; done += CHUNK) {
             int part = Math.min(CHUNK, length - done);
-            boolean connected = context.address() != 0;
+            boolean connected = session.connected();
             long begun = System.nanoTime();
             try {
                 readChunk(offset + done, part);
@@ -83,7 +76,7 @@ public final class IscsiLeaseArea implements LeaseArea {
             vector.set(ValueLayout.ADDRESS, 0, buffer);
             vector.set(ValueLayout.JAVA_LONG, 8, length);
             MemorySegment task = (MemorySegment)
-                    LibIscsi.READ.invokeExact(context, lun, block, length, blockBytes, 0, 0, 0, 0, 0, vector, 1);
+                    LibIscsi.READ.invokeExact(session.context(), lun, block, length, blockBytes, 0, 0, 0, 0, 0, vector, 1);
             finish(task, "read " + length + " bytes at " + offset);
         } catch (IOException e) {
             throw e;
@@ -107,7 +100,7 @@ public final class IscsiLeaseArea implements LeaseArea {
         int forceUnitAccess = durability == Durability.FLUSHED ? 1 : 0;
         try {
             MemorySegment task = (MemorySegment) LibIscsi.WRITE.invokeExact(
-                    context, lun, block, buffer, data.length, blockBytes, 0, 0, forceUnitAccess, 0, 0);
+                    session.context(), lun, block, buffer, data.length, blockBytes, 0, 0, forceUnitAccess, 0, 0);
             finish(task, "write " + data.length + " bytes at " + offset);
         } catch (IOException e) {
             throw e;
@@ -117,11 +110,11 @@ public final class IscsiLeaseArea implements LeaseArea {
     }
 
     private int block(long offset, int length) throws IOException {
-        if (context.address() == 0) {
+        if (!session.connected()) {
             connect();
         }
         if (offset % blockBytes != 0 || length % blockBytes != 0) {
-            throw new IOException("asked for " + length + " bytes at " + offset + " of " + name()
+            throw new IOException("asked for " + length + " bytes at " + offset + " of " + session.name()
                     + ", whose blocks are " + blockBytes + " bytes; use a LUN with 512-byte blocks for the lease area");
         }
         return (int) (offset / blockBytes);
@@ -129,48 +122,27 @@ public final class IscsiLeaseArea implements LeaseArea {
 
     private void finish(MemorySegment task, String what) throws Throwable {
         if (task.address() == 0) {
-            throw broken(what, error());
+            throw session.broken(what, session.error());
         }
         int status = (int) LibIscsi.TASK_STATUS.invokeExact(task, MemorySegment.NULL);
-        String error = status == LibIscsi.STATUS_GOOD ? "" : "status " + status + " " + error();
+        String error = status == LibIscsi.STATUS_GOOD ? "" : "status " + status + " " + session.error();
         LibIscsi.FREE_TASK.invokeExact(task);
         if (status == LibIscsi.STATUS_CHECK_CONDITION && error.contains(SPACE_ALLOCATION_FAILED)) {
-            throw new StorageFullException("the array has no room for " + name() + "; make room there");
+            throw new StorageFullException("the array has no room for " + session.name() + "; make room there");
         }
         if (status == LibIscsi.STATUS_CHECK_CONDITION) {
-            throw new CheckCondition(broken(what, error));
+            throw new CheckCondition(session.broken(what, error));
         }
         if (status != LibIscsi.STATUS_GOOD) {
-            throw broken(what, error);
+            throw session.broken(what, error);
         }
     }
 
     private void connect() throws IOException {
-        try (Arena call = Arena.ofConfined()) {
-            context = (MemorySegment) LibIscsi.CREATE.invokeExact(call.allocateFrom(initiator));
-            if (context.address() == 0) {
-                throw new IOException("libiscsi refuses the initiator name " + initiator);
-            }
-            int result = (int) LibIscsi.SET_TARGET.invokeExact(context, call.allocateFrom(iscsi.getTarget()));
-            if (!iscsi.getChapUser().isEmpty()) {
-                result |= (int) LibIscsi.SET_CHAP.invokeExact(
-                        context, call.allocateFrom(iscsi.getChapUser()), call.allocateFrom(iscsi.getChapPassword()));
-            }
-            result |= (int) LibIscsi.SET_SESSION_TYPE.invokeExact(context, LibIscsi.SESSION_NORMAL);
-            result |= (int) LibIscsi.SET_TIMEOUT.invokeExact(context, timeoutSeconds);
-            LibIscsi.SET_NO_RECONNECT.invokeExact(context, 1);
-            LibIscsi.SET_TCP_USER_TIMEOUT.invokeExact(context, timeoutSeconds * 1000);
-            LibIscsi.SET_TCP_SYN_COUNT.invokeExact(context, SYN_RETRIES);
-            if (result != 0) {
-                throw broken("set up a session", error());
-            }
-            if ((int) LibIscsi.CONNECT.invokeExact(context, call.allocateFrom(iscsi.getPortal()), lun) != 0) {
-                throw broken("connect", error());
-            }
-            LibC.discardOnClose((int) LibIscsi.GET_DESCRIPTOR.invokeExact(context));
+        session.connect();
+        try {
             blockBytes = capacity();
         } catch (IOException e) {
-            disconnect();
             throw e;
         } catch (Throwable e) {
             throw Foreign.broken(e);
@@ -179,9 +151,9 @@ public final class IscsiLeaseArea implements LeaseArea {
 
     /** Checks the LUN's size and gives its block size. */
     private int capacity() throws Throwable {
-        MemorySegment task = (MemorySegment) LibIscsi.READ_CAPACITY.invokeExact(context, lun, 0, 0);
+        MemorySegment task = (MemorySegment) LibIscsi.READ_CAPACITY.invokeExact(session.context(), lun, 0, 0);
         if (task.address() == 0) {
-            throw broken("read the capacity", error());
+            throw session.broken("read the capacity", session.error());
         }
         int status = (int) LibIscsi.TASK_STATUS.invokeExact(task, MemorySegment.NULL);
         MemorySegment capacity = status == LibIscsi.STATUS_GOOD
@@ -193,46 +165,19 @@ public final class IscsiLeaseArea implements LeaseArea {
         int size = good ? numbers.get(ValueLayout.JAVA_INT, 4) : 0;
         LibIscsi.FREE_TASK.invokeExact(task);
         if (!good) {
-            throw broken("read the capacity", "status " + status);
+            throw session.broken("read the capacity", "status " + status);
         }
         if (blocks * size < LeaseAreaLayout.AREA_BYTES) {
-            throw broken(
+            throw session.broken(
                     "use it as a lease area",
                     "it has " + blocks * size + " bytes, " + LeaseAreaLayout.AREA_BYTES + " are needed");
         }
         return size;
     }
 
-    private String error() throws Throwable {
-        return Foreign.string((MemorySegment) LibIscsi.GET_ERROR.invokeExact(context));
-    }
-
-    private IOException broken(String what, String error) {
-        disconnect();
-        return new IOException(
-                "asked to " + what + " of " + name() + ": " + (error.isBlank() ? "no answer" : error.strip()));
-    }
-
-    private void disconnect() {
-        if (context.address() == 0) {
-            return;
-        }
-        MemorySegment old = context;
-        context = MemorySegment.NULL;
-        try {
-            int ignored = (int) LibIscsi.DESTROY.invokeExact(old);
-        } catch (Throwable e) {
-            throw Foreign.broken(e);
-        }
-    }
-
-    private String name() {
-        return "iscsi://" + iscsi.getPortal() + "/" + iscsi.getTarget() + "/" + lun;
-    }
-
     @Override
     public synchronized void close() {
-        disconnect();
+        session.close();
         if (arena.scope().isAlive()) {
             arena.close();
         }

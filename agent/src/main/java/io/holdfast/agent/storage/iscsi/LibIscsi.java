@@ -11,7 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.Collections;
 
 /**
- * The signatures of libiscsi (1.19 and 1.20, both libiscsi.so.7, LGPL-2.1, linked at run time) that a lease area needs.
+ * The signatures of libiscsi (1.19 and 1.20, both libiscsi.so.7, LGPL-2.1, linked at run time) that the agent needs.
  * The two lay out {@code struct scsi_task} differently, so its fields are asked of the library's own functions, never
  * read at an offset.
  */
@@ -42,6 +42,10 @@ final class LibIscsi {
             handle("iscsi_set_tcp_syncnt", FunctionDescriptor.ofVoid(ADDRESS, JAVA_INT));
     static final MethodHandle CONNECT =
             handle("iscsi_full_connect_sync", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, JAVA_INT));
+    /** Fails also when the target answers that it has not carried the reset out. */
+    static final MethodHandle RESET_UNIT =
+            handle("iscsi_task_mgmt_lun_reset_sync", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+
     static final MethodHandle GET_DESCRIPTOR = handle("iscsi_get_fd", FunctionDescriptor.of(JAVA_INT, ADDRESS));
     static final MethodHandle GET_ERROR = handle("iscsi_get_error", FunctionDescriptor.of(ADDRESS, ADDRESS));
     static final MethodHandle READ_CAPACITY =

@@ -63,6 +63,12 @@ interface Nexus {
      */
     void preempt(long key, long victim, boolean abort) throws IOException;
 
+    /** Whether a host learns of a command that another host has aborted. Else it waits for its time-out. */
+    boolean tellsOfAborts() throws IOException;
+
+    /** Returns when the array has ended all commands of this LUN, whoever has sent them. Registrations stay. */
+    void reset() throws IOException;
+
     /** One sector of the lease area. */
     byte[] read(long offset) throws IOException;
 

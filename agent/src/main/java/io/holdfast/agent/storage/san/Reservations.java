@@ -64,7 +64,7 @@ public final class Reservations {
                 held == null ? status.getGeneration() : held.generation(),
                 held != null,
                 held != null && held.watchdog(),
-                peers().stream().map(Peer::getLeaseSlot).toList());
+                peerSlots());
         String now = "";
         try {
             ScsiNexus.use(wwid, paths -> {
@@ -91,7 +91,7 @@ public final class Reservations {
                 .orElseThrow(() -> new IOException("the host is no peer of this one"))
                 .getLeaseSlot();
         boolean drained = ScsiNexus.use(
-                wwid, paths -> new Reservation(paths).lockOut(holder.slot(), victim, request.getGeneration()));
+                wwid, paths -> new Reservation(paths).lockOut(holder.slot(), victim, request.getGeneration(), peerSlots()));
         if (!drained) {
             // The core adds the datastore's own bound.
             Tools.pause(1_000_000L * holder.welcome().get().getLease().getInFlightMillis());
@@ -108,6 +108,10 @@ public final class Reservations {
             done.addPromisesBuilder().setSlot(peer.getLeaseSlot()).setGeneration(lun.promised(peer.getLeaseSlot()));
         }
         return done;
+    }
+
+    private List<Integer> peerSlots() {
+        return peers().stream().map(Peer::getLeaseSlot).toList();
     }
 
     private List<Peer> peers() {

@@ -13,12 +13,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A real path. The commands are those of SPC-3 (6.11, 6.12) and SBC-3. */
-record ScsiNexus(ScsiDevice device) implements Nexus {
+/**
+ * A real path. The commands are those of SPC-3 (6.10 to 6.12) and SBC-3.
+ *
+ * @param disk its folder in /sys
+ */
+record ScsiNexus(ScsiDevice device, Path disk) implements Nexus {
     private static final int SECTOR = 512;
     private static final byte READ_10 = 0x28;
     private static final byte WRITE_10 = 0x2a;
     private static final byte FORCE_UNIT_ACCESS = 0x08;
+
+    private static final byte MODE_SENSE_10 = 0x5a;
+    private static final int MODE_HEADER_BYTES = 8;
+    private static final short MODE_BYTES = 255;
+    private static final byte CONTROL_PAGE = 0x0a;
+    /** The bit TAS, in the sixth byte of the control page. */
+    private static final int TASK_ABORTED_STATUS = 0x40;
 
     private static final byte RESERVE_IN = 0x5e;
     private static final int READ_KEYS = 0;
@@ -64,7 +75,7 @@ record ScsiNexus(ScsiDevice device) implements Nexus {
         }
         // Until it was open, its name could have gone to another disk.
         if (Files.exists(member)) {
-            paths.add(new ScsiNexus(device));
+            paths.add(new ScsiNexus(device, member));
         } else {
             device.close();
         }
@@ -111,6 +122,21 @@ record ScsiNexus(ScsiDevice device) implements Nexus {
     @Override
     public void preempt(long key, long victim, boolean abort) throws IOException {
         out(abort ? PREEMPT_AND_ABORT : PREEMPT, REGISTRANTS_ONLY, key, victim, false);
+    }
+
+    @Override
+    public boolean tellsOfAborts() throws IOException {
+        ByteBuffer command = ByteBuffer.allocate(10).put(MODE_SENSE_10).put(2, CONTROL_PAGE);
+        ByteBuffer answer = ByteBuffer.wrap(device.fetch(command.putShort(7, MODE_BYTES).array(), MODE_BYTES));
+        int page = MODE_HEADER_BYTES + answer.getChar(6);
+        return page + 5 < MODE_BYTES
+                && (answer.get(page) & 0x3f) == CONTROL_PAGE
+                && (answer.get(page + 5) & TASK_ABORTED_STATUS) != 0;
+    }
+
+    @Override
+    public void reset() throws IOException {
+        IscsiLogin.of(disk.resolve("device").toRealPath(), Path.of("/sys/class")).resetUnit();
     }
 
     @Override

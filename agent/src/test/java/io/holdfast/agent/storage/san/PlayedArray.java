@@ -19,6 +19,11 @@ final class PlayedArray {
     long holder;
     boolean aborts = true;
     boolean durable = true;
+    boolean tellsOfAborts = true;
+    /** A write that it has taken does not end in time. */
+    boolean stalls;
+
+    int resets;
     /** The next registration gets no answer. */
     boolean delays;
 
@@ -119,6 +124,21 @@ final class PlayedArray {
             registered.values().removeIf(each -> each == victim);
             holder = holder == victim ? key : holder;
             counter++;
+        }
+
+        @Override
+        public boolean tellsOfAborts() {
+            next();
+            return tellsOfAborts;
+        }
+
+        @Override
+        public void reset() throws IOException {
+            next();
+            resets++;
+            if (stalls) {
+                throw new IOException("no answer");
+            }
         }
 
         @Override

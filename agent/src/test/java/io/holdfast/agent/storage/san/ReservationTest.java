@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.protocol.lease.LeaseAreaLayout;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.Test;
 class ReservationTest {
     /** More than a lock-out sends. */
     private static final int MOST_COMMANDS = 13;
+
+    private static final int THIRD = 3;
 
     private PlayedArray array;
     private Host victim;
@@ -69,7 +72,7 @@ class ReservationTest {
     }
 
     private boolean lockOut(long generation) throws IOException {
-        return new Reservation(other.paths).lockOut(other.slot, victim.slot, generation);
+        return new Reservation(other.paths).lockOut(other.slot, victim.slot, generation, List.of(victim.slot, THIRD));
     }
 
     private boolean proven(long generation) {
@@ -104,6 +107,46 @@ class ReservationTest {
     }
 
     @Test
+    void theLunIsResetOnceForAHostThatHasNotHeldTheReservation() throws IOException {
+        array.holder = Reservation.key(other.slot);
+        assertThat(lockOut(1)).as("drained").isTrue();
+        assertThat(lockOut(1)).as("a repeated request").isFalse();
+        assertThat(array.resets).isOne();
+        staysOut();
+    }
+
+    @Test
+    void aResetWithoutAnAnswerLeavesTheWaitAndIsNotRepeated() throws IOException {
+        array.holder = Reservation.key(other.slot);
+        array.stalls = true;
+        assertThat(lockOut(1)).as("drained").isFalse();
+        assertThat(array.resets).isOne();
+        staysOut();
+    }
+
+    @Test
+    void noResetIsBelievedBesideAnotherLockOut() throws IOException {
+        for (int command = 0; true; command++) {
+            twoHostsHaveRegistered();
+            array.holder = Reservation.key(other.slot);
+            new Host(THIRD).settle();
+            array.before(command, () -> {
+                try {
+                    other.paths.getFirst().preempt(Reservation.key(other.slot), Reservation.key(THIRD), true);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            boolean drained = lockOut(1);
+            if (!array.interrupted()) {
+                assertThat(drained).as("alone").isTrue();
+                return;
+            }
+            assertThat(drained).as("before command %d", command).isFalse();
+        }
+    }
+
+    @Test
     void aWriteThatWasSentUnderTheLockOutArrivesBeforeTheHostRegistersAgain() throws IOException {
         lockOut(1);
         List<Boolean> accepted = new ArrayList<>();
@@ -117,8 +160,10 @@ class ReservationTest {
 
     @Test
     void theAbortOfAHostThatDidNotHoldTheReservationIsNotBelieved() throws IOException {
-        assertThat(new Reservation(victim.paths).lockOut(victim.slot, other.slot, 1))
+        array.tellsOfAborts = false;
+        assertThat(new Reservation(victim.paths).lockOut(victim.slot, other.slot, 1, List.of(other.slot)))
                 .isFalse();
+        assertThat(array.resets).as("resets that would stop healthy guests").isZero();
         assertThat(other.writes()).isFalse();
     }
 
