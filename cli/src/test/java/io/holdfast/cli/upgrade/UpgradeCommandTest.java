@@ -160,12 +160,18 @@ class UpgradeCommandTest {
                 {"items": [{"name": "filer", "inFlightMillis": 0, "nfs": {"server": "f", "export": "/v"}},
                   {"name": "array", "inFlightMillis": 0, "san": {"wwid": "3", "reservations": false}},
                   {"name": "kept-1", "inFlightMillis": 2000, "san": {"wwid": "4", "reservations": true}},
+                  {"name": "fast", "ceph": {"pool": "holdfast"}}, {"name": "kept-6", "ceph": {"pool": "vms"}},
                   {"name": "kept-2", "inFlightMillis": 0, "local": true}]}""");
+        server.text("GET /clusters/kept-3/switches", 200, "{}");
+        server.text("GET /clusters/east/switches", 200, """
+                {"items": [{"name": "dmz", "definition": {"portGroups": [{"firewall": [{"action": "deny"}]}]}},
+                  {"name": "kept-7", "definition": {"portGroups": [{"firewall": [{"action": "allow"}]}]}}]}""");
         server.text("GET /clusters", 200, """
                 {"items": [{"name": "east", "shutdownPolicy": "conditional"},
                   {"name": "kept-3", "shutdownPolicy": "freeze"}]}""");
         server.text("GET /vms", 200, """
                 {"items": [{"name": "lab", "schedule": {"stop": "19:00"}}, {"name": "kept-4"},
+                  {"name": "vault", "encryption": {}},
                   {"name": "kept-5", "schedule": {"stop": "19:00"}, "mayPowerOff": true}]}""");
         assertThat(upgrade("--preview").out()).doesNotContain("For scripts");
 
@@ -173,6 +179,7 @@ class UpgradeCommandTest {
         assertThat(upgrade("--preview").out())
                 .contains("late writes: array, filer.", "write there: array\n", "needs root: filer\n")
                 .contains("clusters: east\n", "--may-power-off: lab\n", "For scripts")
+                .contains("switches deny: east/dmz\n", "that host: vault\n", "its traffic: fast\n", "Afterwards")
                 .doesNotContain("kept-");
     }
 
