@@ -49,12 +49,13 @@ public final class EnrolmentRoutes {
     private void enrol(Context context) throws IOException, GeneralSecurityException {
         var found = directory.host(context.pathParam("host"));
         Host host = found.thing();
-        writes.carryOut(context, found.loop(), "EnrolHost", new Request.EnrolHost(host.id()));
         IssuedCertificate issued = authority.get().issueForHost(host.id().value());
         var made = HostCertificate.of(
                 PemKeyStore.certificates(issued.certificate()).getFirst());
         long slotKey = found.loop().state().facts().get(host.id()) instanceof HostFacts facts ? facts.slotKey() : 0;
         RecordWrites.changing(() -> certificates.made(host.id().value(), made, slotKey));
+        // The next machine to connect is then the host. So the old certificate, which a clone has, ends first.
+        writes.carryOut(context, found.loop(), "EnrolHost", new Request.EnrolHost(host.id()));
         List<String> addresses = managers.get();
         String properties = "host.id=" + host.id().value() + "\nmanagers=" + String.join(",", addresses)
                 + "\ntls.ca=ca.pem\ntls.certificate=certificate.pem\ntls.key=key.pem\n";
