@@ -2,11 +2,15 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices;
 import io.holdfast.core.inventory.GuestDevices.DiskBus;
 import io.holdfast.core.inventory.GuestDevices.NicModel;
 import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.HostId;
+import io.holdfast.core.inventory.KeyId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Recovery;
@@ -23,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OlderAgentTest {
     private static final VmId VM = World.vm(1);
 
-    private final World world = new World(3);
+    private World world = new World(3);
 
     private void level(int level, int... hosts) {
         for (int host : hosts) {
@@ -87,6 +91,29 @@ class OlderAgentTest {
                 new GuestDevices(DiskBus.VIRTIO_BLK, NicModel.VIRTIO, false, null, false, List.of(), "", buses))));
 
         assertThat(world.runningOn(VM)).isEqualTo(World.host(3));
+    }
+
+    @Test
+    void anEncryptedGuestMigratesLiveAwayFromAnOlderAgentButNotBack() {
+        world = World.withDefaults(3, 0, new Datastore.Location.SharedPath("/srv/vm"));
+        level(0, 1, 2, 3);
+        Disk disk = new Disk("disk0", FakeHost.STORE, KeyId.into("vm.raw", KeyId.PREVIEW), 1L << 30, false);
+        start(World.machine(1).withDisks(List.of(disk)));
+        HostId older = Objects.requireNonNull(world.runningOn(VM));
+        int upgraded = older.equals(World.host(3)) ? 2 : 3;
+        level(1, upgraded);
+        assertThat(world.request(new Request.MoveVm(VM, World.host(upgraded), true)))
+                .isNull();
+        world.run(10_000);
+
+        assertThat(String.valueOf(world.request(new Request.MoveVm(VM, older, true))))
+                .containsPattern("(?i)agent.too.old");
+        assertThat(world.runningOn(VM)).isEqualTo(World.host(upgraded));
+
+        world.at(upgraded).powerOff();
+        world.until(
+                60_000,
+                () -> world.runningOn(VM) != null && !World.host(upgraded).equals(world.runningOn(VM)));
     }
 
     @Test

@@ -38,6 +38,14 @@ public final class AgentLevels {
         return isBelow(turn.health(host), needed(turn, vm));
     }
 
+    /**
+     * This host can't take an encrypted guest live from that one. A newer agent keeps its serial log in a folder that
+     * an older one does not make.
+     */
+    static boolean lacksLogFolder(StepDraft turn, HostId source, HostId target) {
+        return isBelow(turn.health(target), FIRST) && !isBelow(turn.health(source), FIRST);
+    }
+
     /** False for a host that has not told its level. */
     public static boolean isBelow(HostHealth host, int level) {
         return host.hello() instanceof Hello hello && hello.level() < level;

@@ -66,6 +66,9 @@ public final class LiveTargets {
                 || HostCapacity.copies(turn).whyNot(vm, target) != null) {
             return HostCapacity.whyBarred(turn, vm, target);
         }
+        if (vm.encrypted() && AgentLevels.lacksLogFolder(turn, demand.source(), target)) {
+            return new Waiting(Waiting.Reason.AGENT_TOO_OLD, List.of(turn.name(target)));
+        }
         HostCpu there = ClusterCpus.of(turn, target);
         if (there == null) {
             return null;
@@ -104,6 +107,11 @@ public final class LiveTargets {
         }
         List<HostId> result = HostCapacity.lackMachine(turn, vm);
         result.addAll(HostCapacity.copies(turn).barred(vm));
+        if (vm.encrypted()) {
+            turn.hosts().keySet().stream()
+                    .filter(host -> AgentLevels.lacksLogFolder(turn, demand.source(), host))
+                    .forEach(result::add);
+        }
         result.addAll(judged.computeIfAbsent(demand, this::barredByCpu));
         result.removeIf(demand.source()::equals);
         return result;
