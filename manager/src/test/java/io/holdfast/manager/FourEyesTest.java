@@ -168,6 +168,29 @@ class FourEyesTest {
     }
 
     @Test
+    void keysOfATpmLeaveOnceAndForTheFirstPersonWhenASecondHasApproved() throws Exception {
+        vm("desk");
+        String export = "GET /vms/desk/ova/content?withTpm=true";
+        JsonNode approval = held(export, null);
+        assertThat(approval.at("/text/en").asText()).contains("with the keys in its TPM");
+        assertThat(ask(first, export, null).code()).isEqualTo(WAITS);
+
+        Said agreed =
+                type(secondToken, "approval approve " + approval.path("id").asText());
+        assertThat(agreed.code()).as("%s", agreed).isZero();
+        Said saved = type(firstToken, "vm export desk " + home.resolve("desk.ova") + " --with-tpm");
+        assertThat(saved.code()).as("%s", saved).isZero();
+        await().until(() -> root.get("/audit")
+                .items()
+                .findValuesAsText("en")
+                .contains("li.na exported desk as an OVA, with the keys in its TPM, with the consent of wang"));
+
+        assertThat(ask(first, export, null).code()).isEqualTo(WAITS);
+        Said plain = type(firstToken, "vm export desk " + home.resolve("plain.ova"));
+        assertThat(plain.code()).as("%s", plain).isZero();
+    }
+
+    @Test
     void bothMustSendTheSameBody() {
         String adopt = "POST /clusters/default/actions/adopt";
         String off = "{'cluster': 'default', 'poweredOff': [%s]}";

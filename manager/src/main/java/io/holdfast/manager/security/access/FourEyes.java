@@ -94,7 +94,7 @@ public final class FourEyes {
         return signIn.owner(caller);
     }
 
-    /** Returns the requests that wait and can be approved. Those of release 0.4.0 can only be repeated. */
+    /** Returns the requests that wait and can be approved. An allowed one can only be repeated. */
     public List<Reminder> waiting() {
         return accounts.reminders().stream()
                 .filter(reminder -> !reminder.sealedRequest().isEmpty() && counts(reminder))
@@ -108,6 +108,18 @@ public final class FourEyes {
         }
         accounts.settle(first);
         changed.accept(first.alarm(), false);
+        return true;
+    }
+
+    /**
+     * Puts the second person's yes in the place of the first one's, who can then repeat the request. False: as
+     * {@link #take}.
+     */
+    public synchronized boolean allow(Reminder first, String second) throws DeposedException {
+        if (accounts.reminder(first.alarm()).filter(first::equals).isEmpty()) {
+            return false;
+        }
+        accounts.remind(new Reminder(first.alarm(), second, wallMillis.getAsLong() + PATIENCE.toMillis()));
         return true;
     }
 

@@ -243,7 +243,7 @@ public final class Permissions {
             operator          PUT    /volumes/{volume}/content                       cluster  one
             operator          POST   /volumes/{volume}/actions/resume-upload        cluster  one
             operator          GET    /vms/{vm}/ova                                  cluster
-            operator          GET    /vms/{vm}/ova/content                          cluster
+            operator          GET    /vms/{vm}/ova/content                          cluster  two-if
             operator          POST   /vms/{vm}/disk-exports                                  one
             operator          POST   /vms/{vm}/disk-exports/{checkpoint}/actions/close  one
             operator          PATCH  /volumes/{volume}                               cluster  one

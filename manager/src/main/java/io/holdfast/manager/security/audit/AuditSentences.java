@@ -73,8 +73,10 @@ public final class AuditSentences {
                 (details.code().equals(AccessProblem.SECOND_PERSON.code()) ? AuditText.ASKED : AuditText.TRIED)
                         .of(actor, deed);
         };
+        // A download goes to whoever asks last, who may be the first person.
+        AuditText both = details.operation().startsWith("GET ") ? AuditText.CONSENTED : AuditText.APPROVING;
         return details.hasRequestedBy()
-                ? said(AuditText.APPROVING, sentence, Words.verbatim(details.requestedBy()))
+                ? said(both, sentence, Words.verbatim(details.requestedBy()))
                 : sentence.text().text();
     }
 

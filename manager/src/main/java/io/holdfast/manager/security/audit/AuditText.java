@@ -9,6 +9,7 @@ enum AuditText implements Catalogue {
     TRIED,
     ASKED,
     APPROVING,
+    CONSENTED,
     SETTING,
     SETTING_CHANGED,
     YES,

@@ -14,11 +14,13 @@ import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.Texts;
 import io.holdfast.manager.frame.problem.Words;
 import io.holdfast.manager.frame.store.AuditedRequest;
+import io.holdfast.manager.frame.store.DeposedException;
 import io.holdfast.manager.frame.view.Fields;
 import io.holdfast.manager.security.access.Caller;
 import io.holdfast.manager.security.access.FourEyes;
 import io.holdfast.manager.security.access.Permissions;
 import io.holdfast.manager.security.access.Reminder;
+import io.holdfast.manager.security.access.Role;
 import io.javalin.http.Context;
 import java.util.Comparator;
 import java.util.List;
@@ -116,12 +118,25 @@ record ApprovalRoutes(
             Fields.of(context.body()).end();
         }
         StoredRequest request = held.needsRecoveryKey() ? held.request().withBody(context.body()) : held.request();
+        if (request.operation().startsWith("GET ")) {
+            allowDownload(context, waiting);
+            return;
+        }
         Route route = unguarded.stream()
                 .filter(each -> request.operation().equals(each.method() + " " + each.path()))
                 .findFirst()
                 .orElseThrow(() -> ProblemException.of(
                         AccessProblem.APPROVAL_OUTDATED, waiting.first().by()));
         gate.behind(guard.approving(route, waiting.first(), held)).handle(request.sentBy(context));
+    }
+
+    /** The file is for the first person, who asks for it again. */
+    private void allowDownload(Context context, Waiting waiting) {
+        StoredRequest request = waiting.held().request();
+        if (!waiting.permitted() || stakes.of(request.operation(), request.sentBy(context)) == null) {
+            throw Doorkeeper.lacking(context, AccessProblem.ROLE_MISSING, Role.ADMINISTRATOR.word());
+        }
+        answer(context, waiting, () -> eyes.allow(waiting.first(), person(context)));
     }
 
     private void reject(Context context) {
@@ -134,12 +149,21 @@ record ApprovalRoutes(
                             .orElseThrow()
                             .word());
         }
+        answer(context, waiting, () -> eyes.take(waiting.first()));
+    }
+
+    private interface Reply {
+        /** False: the request waits no more. */
+        boolean store() throws DeposedException;
+    }
+
+    private static void answer(Context context, Waiting waiting, Reply reply) {
         AuditedRequest.changes(
                 "request of " + waiting.first().by(),
                 Map.of("to", waiting.held().deed().english()),
                 null);
         RecordWrites.changing(() -> {
-            if (!eyes.take(waiting.first())) {
+            if (!reply.store()) {
                 throw ProblemException.of(
                         AccessProblem.APPROVAL_UNKNOWN, waiting.held().id());
             }

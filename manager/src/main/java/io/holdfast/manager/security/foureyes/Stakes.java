@@ -16,6 +16,8 @@ import io.holdfast.core.volumes.SnapshotPlan;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.http.Directory;
 import io.holdfast.manager.frame.http.NamedPut;
+import io.holdfast.manager.frame.http.Page;
+import io.holdfast.manager.frame.http.Rights;
 import io.holdfast.manager.frame.http.StoredRequest;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
@@ -32,6 +34,7 @@ import io.holdfast.manager.protection.sites.retention.Retention;
 import io.holdfast.manager.protection.sites.retention.RetentionSetting;
 import io.holdfast.manager.security.access.AuditForwarder;
 import io.holdfast.manager.security.access.Permissions;
+import io.holdfast.manager.security.access.Role;
 import io.holdfast.manager.security.keys.RecoveryKey;
 import io.javalin.http.Context;
 import java.io.IOException;
@@ -47,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether a request takes two people, and what both must agree on. */
 public final class Stakes {
     /** Parameters that the words of the deed tell already, or that only guard against slips. */
-    private static final List<String> UNSHOWN = List.of("confirm", "disks", "exact");
+    private static final List<String> UNSHOWN = List.of("confirm", "disks", "exact", "withTpm");
 
     /**
      * @param asked what both must send, besides the things that the path names
@@ -78,6 +81,7 @@ public final class Stakes {
             entry("POST /volumes/{volume}/actions/move", Stakes::migration),
             entry("POST /vms/{vm}/actions/change-cluster", Stakes::migration),
             entry("POST /vms/{vm}/actions/encrypt", Stakes::encryption),
+            entry("GET /vms/{vm}/ova/content", Stakes::export),
             entry("DELETE /volumes/{volume}", Stakes::volume),
             entry("DELETE /vms/{vm}", Stakes::vm),
             entry("POST /vms/{vm}/snapshots/{snapshot}/actions/revert", Stakes::revert),
@@ -386,6 +390,16 @@ public final class Stakes {
                 .map(Volume::shownId)
                 .collect(Collectors.toSet());
         return volumes.stream().anyMatch(old -> plain.contains(old.lineage().replacedBy())) ? asSent(context) : null;
+    }
+
+    /** The keys in a TPM leave Holdfast. The route refuses anybody but an administrator, whose yes alone counts. */
+    private @Nullable Stake export(Context context) {
+        State state = directory.vm(context.pathParam("vm")).loop().state();
+        if (!Boolean.TRUE.equals(Page.flag(context, "withTpm"))
+                || !Rights.present().asking(Role.ADMINISTRATOR).allows(state)) {
+            return null;
+        }
+        return stake(context, body(context).put("decrypt", Boolean.TRUE.equals(Page.flag(context, "decrypt"))));
     }
 
     /** What is unfinished, or given up already, holds nobody's data. */
