@@ -3213,7 +3213,7 @@ paths:
       operationId: approveRequest
       x-role: viewer
       x-scope: group
-      summary: Carry out another person's waiting request. That takes the role that the request needs. The answer is that of the request.
+      summary: Carry out another person's waiting request. That takes the role that the request needs. The answer is that of the request. A download is only allowed, and its person asks again.
       requestBody:
         required: false
         content:
@@ -7116,6 +7116,7 @@ components:
         memoryBytes: {type: integer}
         disks: {type: array, items: {$ref: '#/components/schemas/Disk'}}
         lentDisks: {type: array, items: {$ref: '#/components/schemas/LentDisk'}, description: Absent unless other VMs have borrowed disks of it}
+        copyRests: {type: boolean, description: 'Absent unless it is off, and a disk is still to be copied from a template or a backup'}
         vacatedDisks: {type: array, items: {type: string}, description: Ids of disks that were unplugged and whose places are still free}
         firmwareVolume:
           type: object

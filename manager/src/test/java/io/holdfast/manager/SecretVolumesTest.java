@@ -39,7 +39,8 @@ class SecretVolumesTest extends BackupRoutesRig {
                                 "POST",
                                 "/vms",
                                 VM.formatted("reader", "'disks': [{%s, 'image': '%s'}]".formatted(datastore, name)))))
-                .allMatch(problem -> problem.path("code").asText().equals("volume-secret"));
+                .allMatch(problem -> problem.path("code").asText().startsWith("volume-secret"))
+                .allMatch(problem -> problem.toString().contains("--firmware-volume") == name.endsWith("-firmware"));
         assertThat(volume.path("secret").asBoolean()).isTrue();
     }
 

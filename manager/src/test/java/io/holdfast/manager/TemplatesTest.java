@@ -158,7 +158,7 @@ class TemplatesTest {
                 .hasSize(2)
                 .allMatch(Disk::getOverImage);
         assertThat(get("/volumes/b-disk0").path("stage").asText()).isEqualTo("creating");
-        assertThat(get("/vms/b").toString()).doesNotContain("vm-reads-backup");
+        assertThat(get("/vms/b").toString()).doesNotContain("vm-reads-backup", "copyRests");
         assertThat(send(409, "POST", "/vms/b/snapshots", "{'name': 'early'}").toString())
                 .contains("reject-volume-copying");
         send(204, "DELETE", "/volumes/golden", "");
@@ -174,7 +174,16 @@ class TemplatesTest {
         agents.slow = Command::hasFillOverlay;
         send(201, "POST", "/vms", "{'name': 'b', 'template': 'golden', 'copyWhileRunning': true}");
         await().until(() -> get("/volumes/b-disk0").at("/progress/usable").asBoolean());
+        assertThat(send(409, "GET", "/volumes/b-disk0/content", "").toString()).contains("Start that one");
+        assertThat(get("/vms/b").path("copyRests").asBoolean()).isTrue();
+        String rule = "/clusters/default/rules/b-hosts";
+        assertThat(manager.putNew(
+                                rule,
+                                "{'kind': 'vm-host', 'strict': false, 'vms': ['b'], 'hosts': [{'host': 'host1'}]}")
+                        .status())
+                .isLessThan(300);
         send(204, "DELETE", "/vms/b", "");
+        assertThat(get("/clusters/default/rules").toString()).doesNotContain("b-hosts");
 
         send(201, "POST", "/vms", """
                 {'name': 'heir', 'cpuCores': 1, 'memoryBytes': 67108864,

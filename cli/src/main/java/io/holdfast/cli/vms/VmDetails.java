@@ -169,6 +169,9 @@ final class VmDetails {
                     View.value(disk.address()));
         }
         disks.print(session.terminal(), "");
+        if (vm.json().path("copyRests").asBoolean()) {
+            session.terminal().line(session.words().of("vm.copyRests", vm.name()));
+        }
         vm.lentDisks()
                 .forEach(lent -> session.terminal().line(session.words().of("vm.diskIsLent", vm.name(), lent.id())));
         for (Api.Disk disk : vm.disks()) {

@@ -37,6 +37,7 @@ import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Requests about VMs. */
@@ -169,7 +170,7 @@ final class VmRequests {
             return no;
         }
         for (Rule rule : turn.rules().values()) {
-            if (rule.vms().contains(id) && !SharedDiskRules.follows(turn, rule, id)) {
+            if (rule.vms().contains(id) && !SharedDiskRules.follows(turn, rule, id) && !isOwnPreference(rule, id)) {
                 return reject(
                         Rejected.Code.CONFLICT,
                         "vm",
@@ -181,6 +182,9 @@ final class VmRequests {
         if (OperationTable.refusal(turn, VmOperation.DELETE, vm) instanceof Rejected barred) {
             return barred;
         }
+        turn.rules().values().stream()
+                .filter(rule -> isOwnPreference(rule, id))
+                .forEach(rule -> turn.change(new Change.RemoveRule(rule.id())));
         FirmwareRules.removed(turn, vm, keepsFirmware);
         if (vm.onStandby()) {
             Settling.deleteJournal(turn, vm);
@@ -200,6 +204,14 @@ final class VmRequests {
         }
         SharedVolumes.changed(turn);
         return null;
+    }
+
+    /** The rule that {@code vm create --on} makes. It goes with its VM, unless somebody has added another. */
+    private static boolean isOwnPreference(Rule rule, VmId vm) {
+        return rule instanceof Rule.VmHost preference
+                && !preference.strict()
+                && preference.vms().equals(List.of(vm))
+                && rule.id().value().endsWith("-hosts");
     }
 
     static @Nullable Rejected start(StepDraft turn, VmId id) {

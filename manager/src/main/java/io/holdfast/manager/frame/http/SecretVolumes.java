@@ -33,7 +33,9 @@ public final class SecretVolumes {
     /** Returns the volume, unless it is a secret. */
     public static Volume refuse(State state, String field, Volume volume) {
         if (isSeedOrFirmware(state, volume)) {
-            throw refusal(field, volume.name());
+            throw volume.sizeBytes() == Disk.FIRMWARE_BYTES
+                    ? ProblemException.about(field, TemplateProblem.VOLUME_SECRET_FIRMWARE, volume.name())
+                    : refusal(field, volume.name());
         }
         return AnswerIsos.refuse(field, volume);
     }

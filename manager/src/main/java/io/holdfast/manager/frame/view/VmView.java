@@ -28,6 +28,7 @@ import io.holdfast.core.readiness.Protection;
 import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.folders.FolderTree;
 import io.holdfast.manager.frame.problem.Texts;
 import java.util.ArrayList;
@@ -100,6 +101,9 @@ public final class VmView {
                 .move(move == null ? null : move(state, move));
         ObjectNode json = (ObjectNode) result.json();
         VmSettings.put(json, vm);
+        if ((placement == null || !placement.live()) && isStillCopied(state, vm)) {
+            json.put("copyRests", true);
+        }
         result.displayName(vm.title())
                 .folder(References.folder(folders.get(), state, vm.folder()))
                 .createdAt(Texts.instant(vm.origin().createdWallMillis()))
@@ -130,6 +134,11 @@ public final class VmView {
 
     private static boolean suspended(State state, Vm vm) {
         return state.stored().suspended().containsKey(vm.id());
+    }
+
+    private static boolean isStillCopied(State state, Vm vm) {
+        return state.volumes().values().stream()
+                .anyMatch(volume -> volume.stage() == Volume.Stage.CREATING && volume.overlay() && volume.usedBy(vm));
     }
 
     private static List<Api.Disk> disks(State state, Vm vm, Slots slots) {

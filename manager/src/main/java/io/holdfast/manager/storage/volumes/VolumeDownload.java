@@ -1,11 +1,13 @@
 package io.holdfast.manager.storage.volumes;
 
+import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
 import io.holdfast.core.decision.operations.VmOperation;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.http.VmOperations;
 import io.holdfast.manager.frame.link.AgentCommands;
@@ -56,6 +58,15 @@ public final class VolumeDownload {
     private Map<VmId, Long> lastRuns() {
         State state = states.get();
         Volume now = state.volumes().get(volume.id());
+        if (now != null && now.stage() == Volume.Stage.CREATING && now.readsBackup()) {
+            throw ProblemException.of(Rejected.reject(
+                    Rejected.Code.NOT_NOW,
+                    "volume",
+                    Refusal.REJECT_VOLUME_COPYING,
+                    now.name(),
+                    Objects.requireNonNull(state.datastores().get(now.datastore()))
+                            .name()));
+        }
         if (!state.leading() || now == null || now.stage() != Volume.Stage.READY) {
             throw inUse();
         }
