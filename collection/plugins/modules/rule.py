@@ -55,7 +55,7 @@ OPTIONS: Json = {
 
 
 def work(task: Task) -> Json:
-    task.manager.cluster = task.options["cluster"] or "default"
+    task.manager.cluster = task.options["cluster"] or task.manager.get("/default-cluster")["name"]
     rules = path("clusters", task.manager.cluster, "rules")
     where = rules + path(task.options["name"])
     # From the list: a mistyped cluster must not pass for a rule that has gone.

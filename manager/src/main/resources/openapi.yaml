@@ -585,6 +585,16 @@ paths:
       responses:
         '201': {description: Added, content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /default-cluster:
+    get:
+      operationId: getDefaultCluster
+      x-role: viewer
+      x-scope: cluster
+      summary: The cluster that is meant where none is named
+      description: Of those that the caller sees, it is the one called `default`, or else the only one. Else the refusal names them.
+      responses:
+        '200': {description: Its name and id, content: {application/json: {schema: {$ref: '#/components/schemas/Reference'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     get:
@@ -5145,7 +5155,7 @@ components:
       required: [datastore]
       properties:
         datastore: {type: string, description: A shared directory or a Ceph pool}
-        cluster: {type: string, default: default}
+        cluster: {type: string, description: 'Name or id. Default: the one called `default`, or else the only one'}
         name: {type: string, description: 'Needed, but with `replaces`: then it is VM-DISK-DATASTORE until the copy is whole, and the name of the old volume from then on'}
         displayName: {$ref: '#/components/schemas/DisplayName'}
         sizeBytes: {type: integer, description: 'Needed, but for a copy, which is as large as what it is made of, or larger; and for what is fetched'}
@@ -6829,7 +6839,7 @@ components:
       required: [name, address]
       properties:
         name: {type: string}
-        cluster: {type: string, default: default}
+        cluster: {type: string, description: 'Name or id. Default: the one called `default`, or else the only one'}
         address: {type: string, description: 'Management address; the agent''s probe port is 7420 unless one is given (address:port)'}
         bmc: {$ref: '#/components/schemas/NewBmc'}
         networks: {type: array, items: {$ref: '#/components/schemas/HostNetwork'}}
@@ -7045,7 +7055,7 @@ components:
             username: {type: string}
             key: {type: string, description: Of cephx}
         name: {type: string}
-        cluster: {type: string, default: default}
+        cluster: {type: string, description: 'Name or id. Default: the one called `default`, or else the only one'}
         iscsi:
           type: object
           required: [portal, target, leaseLun]
@@ -7816,7 +7826,7 @@ components:
         name: {type: string}
         displayName: {$ref: '#/components/schemas/DisplayName'}
         folder: {type: [string, 'null'], description: 'Id or path; `/`: none. Default: that of its original; for a caller with a role on just one folder, that one'}
-        cluster: {type: string, default: default}
+        cluster: {type: string, description: 'Name or id. Default: the one called `default`, or else the only one'}
         copyOf: {type: string, description: 'Name or id of another VM: all that is not said is as there. One that runs is copied from a snapshot, which is deleted afterwards. Its writable disks are copied, network cards get new addresses.'}
         slots:
           type: array

@@ -43,6 +43,9 @@ public final class RecordedServer implements AutoCloseable {
         }
         server.setExecutor(threads);
         server.createContext("/api/v1", this::answer);
+        // Many commands ask this first. It is not among the requests that are kept.
+        server.createContext(
+                "/api/v1/default-cluster", exchange -> send(exchange, new Answer(200, "{\"name\":\"default\"}")));
         server.start();
     }
 
@@ -116,6 +119,10 @@ public final class RecordedServer implements AutoCloseable {
                         new Answer(
                                 404,
                                 "{\"title\":\"Not found\",\"status\":404,\"detail\":\"There is no " + path + "\"}"));
+        send(exchange, answer);
+    }
+
+    private static void send(HttpExchange exchange, Answer answer) throws IOException {
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(answer.status(), answer.status() == NO_CONTENT ? -1 : bytes.length);
         if (answer.status() != NO_CONTENT) {

@@ -330,6 +330,8 @@ class OpenTofuStoriesTest {
     void aRolloutThatHasFailedIsSentAgain() throws Exception {
         try (AutomationRig rig = new AutomationRig(folder, AutomationRig.Kind.PLAIN)) {
             rig.environment.put("HOLDFAST_TOKEN", rig.token("administrator"));
+            // Without a cluster called default, the switch goes to the only one.
+            rig.send("PATCH", "/clusters/default", "{'name': 'gen2'}");
             String main =
                     "resource \"holdfast_switch\" \"main\" {\nname = \"main\"\nuplinks = [\"eno3\"]\nmtu = 1500\n}\n";
             Tofu tofu = new Tofu(rig).write(main);

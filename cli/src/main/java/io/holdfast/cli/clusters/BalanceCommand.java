@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Waiting;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
@@ -14,6 +15,7 @@ import io.holdfast.cli.output.Words;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code holdfast balance}: shows the recommendations of load balancing, and applies them. */
@@ -28,8 +30,8 @@ public final class BalanceCommand implements Callable<Integer> {
 
     private final Holdfast root;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster, if not default")
-    private String cluster = "default";
+    @Mixin
+    private ClusterChoice cluster = new ClusterChoice();
 
     @Option(names = "--apply", description = "Make the migrations, one after the other")
     private boolean apply;
@@ -44,7 +46,7 @@ public final class BalanceCommand implements Callable<Integer> {
         String answer;
         try (Progress progress = session.progress()) {
             Progress.Step step = progress.begin(session.words().of("balance.looking"));
-            answer = session.api().get(ApiClient.path("clusters", cluster, "balance"));
+            answer = session.api().get(ApiClient.path("clusters", cluster.name(), "balance"));
             step.done();
         }
         session.show(answer, Api.Balance::new, shown -> print(session, shown));
@@ -73,7 +75,7 @@ public final class BalanceCommand implements Callable<Integer> {
             Api.Vm vm = Json.parse(
                     session.api()
                             .post(
-                                    ApiClient.path("clusters", cluster, "actions", "balance"),
+                                    ApiClient.path("clusters", cluster.name(), "actions", "balance"),
                                     new Api.ApplyRecommendationRequest()
                                             .vm(id)
                                             .host(host)
@@ -125,7 +127,7 @@ public final class BalanceCommand implements Callable<Integer> {
         moves.print(
                 session.terminal(), balance.hasObstacle() ? words.text(balance.obstacle()) : words.of("balance.none"));
         if (!apply && !moves.isEmpty()) {
-            session.terminal().line(words.of("balance.hint", cluster));
+            session.terminal().line(words.of("balance.hint", cluster.name()));
         }
     }
 

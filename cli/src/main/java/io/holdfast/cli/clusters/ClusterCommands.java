@@ -3,6 +3,7 @@ package io.holdfast.cli.clusters;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Given;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
@@ -23,8 +24,6 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast cluster …}. */
 @Command(name = "cluster", description = "Clusters and their settings")
 public final class ClusterCommands implements Runnable {
-
-    private static final String DEFAULT_CLUSTER = "default";
 
     private final Holdfast root;
 
@@ -57,11 +56,10 @@ public final class ClusterCommands implements Runnable {
 
     @Command(name = "show", description = "One cluster's settings")
     int show(
-            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
-                    String name) {
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
         Session session = root.session();
         return session.show(
-                session.api().get(ApiClient.path("clusters", name)),
+                session.api().get(ApiClient.path("clusters", orDefault(name))),
                 Api.Cluster::new,
                 cluster -> print(session, cluster));
     }
@@ -115,9 +113,8 @@ public final class ClusterCommands implements Runnable {
             description = "The CPU baseline, the hosts' CPUs, and the guests that must restart to change their host",
             footer = {"", "See: holdfast help cpu-compatibility"})
     int cpu(
-            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
-                    String name) {
-        return new ClusterCpu(root.session(), name).show();
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
+        return new ClusterCpu(root.session(), orDefault(name)).show();
     }
 
     @Command(
@@ -133,13 +130,12 @@ public final class ClusterCommands implements Runnable {
             description = "Sets the CPU baseline to all that the hosts share; running guests keep their CPU",
             footer = {"", "See: holdfast help cpu-compatibility"})
     int raiseCpu(
-            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
-                    String name,
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name,
             @Option(names = "--allow-lower", description = "Also when the baseline loses features by that")
                     boolean allowLower,
             @Option(names = "--all-vms", description = "Every VM gets the CPU model auto at its next start")
                     boolean allVms) {
-        return new ClusterCpu(root.session(), name).raise(allowLower, allVms);
+        return new ClusterCpu(root.session(), orDefault(name)).raise(allowLower, allVms);
     }
 
     @Command(
@@ -157,20 +153,23 @@ public final class ClusterCommands implements Runnable {
             name = "start",
             description = "Ends a planned shutdown: switches the hosts on, and waits for their virtual machines")
     int start(
-            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
-                    String name) {
-        return new ClusterPower(root.session(), name).start();
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
+        return new ClusterPower(root.session(), orDefault(name)).start();
     }
 
     @Command(
             name = "release-brake",
             description = "Lets forced power-off go on, once, although many hosts failed at a time")
     int releaseBrake(
-            @Parameters(paramLabel = "NAME", defaultValue = DEFAULT_CLUSTER, description = "Name or id (default)")
-                    String name) {
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
         Session session = root.session();
-        String answer = session.api().post(ApiClient.path("clusters", name) + "/actions/release-brake", null);
-        return session.done(answer, "cluster.brakeReleased", name);
+        String chosen = orDefault(name);
+        String answer = session.api().post(ApiClient.path("clusters", chosen) + "/actions/release-brake", null);
+        return session.done(answer, "cluster.brakeReleased", chosen);
+    }
+
+    private String orDefault(@Nullable String name) {
+        return ClusterChoice.orDefault(root.session(), name);
     }
 
     @Command(

@@ -2,6 +2,7 @@ package io.holdfast.cli.clusters;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,8 +25,6 @@ import picocli.CommandLine.Parameters;
         name = "policy",
         description = "What is done with VMs when planes of their host fail: of a cluster, or of one VM with --vm")
 public final class PolicyCommands implements Runnable {
-
-    private static final String DEFAULT_CLUSTER = "default";
 
     private final Holdfast root;
 
@@ -39,8 +39,7 @@ public final class PolicyCommands implements Runnable {
 
     @Command(name = "show", description = "The eight rows, what each may be, and who set it")
     int show(
-            @Option(names = "--cluster", paramLabel = "NAME", description = "Name or id (default)") @Nullable
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Option(names = "--vm", paramLabel = "NAME", description = "The rows that count for this VM") @Nullable
                     String vm) {
         Session session = root.session();
@@ -58,8 +57,7 @@ public final class PolicyCommands implements Runnable {
             })
     int set(
             @Parameters(paramLabel = "ROW=ACTION", arity = "1..8") List<String> rows,
-            @Option(names = "--cluster", paramLabel = "NAME", description = "Name or id (default)") @Nullable
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Option(names = "--vm", paramLabel = "NAME", description = "Rows of this VM alone") @Nullable String vm) {
         String path = path(cluster, vm);
         Api.PolicyChange body = change(rows);
@@ -73,8 +71,7 @@ public final class PolicyCommands implements Runnable {
             footer = {"", "Example: policy preview ok-ok-fault=migrate-or-restart"})
     int preview(
             @Parameters(paramLabel = "ROW=ACTION", arity = "1..8") List<String> rows,
-            @Option(names = "--cluster", paramLabel = "NAME", description = "Name or id (default)") @Nullable
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Option(names = "--vm", paramLabel = "NAME", description = "Rows of this VM alone") @Nullable String vm) {
         String path = path(cluster, vm) + "/preview";
         Api.PolicyChange body = change(rows);
@@ -86,10 +83,7 @@ public final class PolicyCommands implements Runnable {
     @Command(
             name = "reset",
             description = "A cluster's table becomes the default; a VM follows its cluster in all rows")
-    int reset(
-            @Option(names = "--cluster", paramLabel = "NAME", description = "Name or id (default)") @Nullable
-                    String cluster,
-            @Option(names = "--vm", paramLabel = "NAME") @Nullable String vm) {
+    int reset(@Mixin ClusterChoice cluster, @Option(names = "--vm", paramLabel = "NAME") @Nullable String vm) {
         String path = path(cluster, vm);
         Session session = root.session();
         if (vm != null) {
@@ -100,8 +94,8 @@ public final class PolicyCommands implements Runnable {
         return session.done(session.api().put(path, body.json()), "policy.reset", subject(cluster, null));
     }
 
-    private String path(@Nullable String cluster, @Nullable String vm) {
-        if (cluster != null && vm != null) {
+    private String path(ClusterChoice cluster, @Nullable String vm) {
+        if (cluster.isGiven() && vm != null) {
             throw root.wrong("--cluster and --vm: say one of them, a VM belongs to one cluster");
         }
         return vm != null
@@ -109,8 +103,8 @@ public final class PolicyCommands implements Runnable {
                 : ApiClient.path("clusters", subject(cluster, null), "policy");
     }
 
-    private static String subject(@Nullable String cluster, @Nullable String vm) {
-        return vm != null ? vm : cluster != null ? cluster : DEFAULT_CLUSTER;
+    private static String subject(ClusterChoice cluster, @Nullable String vm) {
+        return vm != null ? vm : cluster.name();
     }
 
     private Api.PolicyChange change(List<String> rows) {

@@ -3,6 +3,7 @@ package io.holdfast.cli.clusters;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Given;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.ReplaceOption;
 import io.holdfast.cli.command.Session;
@@ -24,9 +25,6 @@ import picocli.CommandLine.Parameters;
         description = "Placement rules and start dependencies; what cannot hold is refused when written")
 public final class RuleCommands implements Runnable {
 
-    private static final String DEFAULT_CLUSTER = "default";
-    private static final String CLUSTER_DESCRIPTION = "Name or id (default)";
-
     private final Holdfast root;
 
     public RuleCommands(Holdfast root) {
@@ -39,16 +37,12 @@ public final class RuleCommands implements Runnable {
     }
 
     @Command(name = "list", description = "All rules of a cluster")
-    int list(
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster) {
+    int list(@Mixin ClusterChoice cluster) {
         Session session = root.session();
         return session.show(
-                session.api().get(ApiClient.path("clusters", cluster, "rules")), Api.ListRulesAnswer::new, answer -> {
+                session.api().get(ApiClient.path("clusters", cluster.name(), "rules")),
+                Api.ListRulesAnswer::new,
+                answer -> {
                     Table table = session.table("name", "kind", "strict", "vms", "hosts");
                     for (Api.Rule rule : NameOrder.byName(answer.items(), Api.Rule::name)) {
                         row(session, table, rule);
@@ -58,14 +52,7 @@ public final class RuleCommands implements Runnable {
     }
 
     @Command(name = "show", description = "One rule")
-    int show(
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster) {
+    int show(@Parameters(paramLabel = "NAME") String name, @Mixin ClusterChoice cluster) {
         Session session = root.session();
         return session.show(session.api().get(path(cluster, name)), Api.Rule::new, rule -> {
             Table table = session.table("name", "kind", "strict", "vms", "hosts");
@@ -80,12 +67,7 @@ public final class RuleCommands implements Runnable {
             @Parameters(index = "1..*", arity = "2..*", paramLabel = "VM") List<String> vms,
             @Option(names = "--soft", description = "Given up before a VM stays down") boolean soft,
             @Option(names = "--by-site", description = "At different sites of a stretched cluster") boolean bySite,
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Mixin ReplaceOption replace) {
         return put(replace, cluster, name, withVms("apart", soft, vms).bySite(Given.flag(bySite)));
     }
@@ -95,12 +77,7 @@ public final class RuleCommands implements Runnable {
             @Parameters(index = "0", paramLabel = "NAME") String name,
             @Parameters(index = "1..*", arity = "2..*", paramLabel = "VM") List<String> vms,
             @Option(names = "--soft", description = "Given up before a VM stays down") boolean soft,
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Mixin ReplaceOption replace) {
         return put(replace, cluster, name, withVms("together", soft, vms));
     }
@@ -120,12 +97,7 @@ public final class RuleCommands implements Runnable {
                             description = "May be repeated; the highest priority that can take a VM is preferred (0)")
                     List<String> hosts,
             @Option(names = "--soft", description = "Given up before a VM stays down") boolean soft,
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Mixin ReplaceOption replace) {
         List<Api.RuleChange.HostsItem> entries = new ArrayList<>();
         for (String host : hosts) {
@@ -152,12 +124,7 @@ public final class RuleCommands implements Runnable {
                             description = "May be repeated; the highest priority that can take a VM is preferred (0)")
                     List<String> sites,
             @Option(names = "--soft", description = "Given up before a VM stays down") boolean soft,
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Mixin ReplaceOption replace) {
         List<Api.SitePriority> entries = new ArrayList<>();
         for (String site : sites) {
@@ -175,12 +142,7 @@ public final class RuleCommands implements Runnable {
             @Parameters(index = "1", paramLabel = "VM") String vm,
             @Option(names = "--on", required = true, paramLabel = "VM", description = "May be repeated")
                     List<String> on,
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster,
+            @Mixin ClusterChoice cluster,
             @Mixin ReplaceOption replace) {
         return put(
                 replace,
@@ -190,26 +152,19 @@ public final class RuleCommands implements Runnable {
     }
 
     @Command(name = "remove", description = "Removes a rule")
-    int remove(
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = DEFAULT_CLUSTER,
-                            description = CLUSTER_DESCRIPTION)
-                    String cluster) {
+    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin ClusterChoice cluster) {
         Session session = root.session();
         session.api().delete(path(cluster, name));
         return session.removed("rule.removed", name);
     }
 
-    private int put(ReplaceOption replace, String cluster, String name, Api.RuleChange body) {
+    private int put(ReplaceOption replace, ClusterChoice cluster, String name, Api.RuleChange body) {
         Session session = root.session();
         return session.done(replace.put(session, path(cluster, name), body.json()), "rule.stored", name);
     }
 
-    private static String path(String cluster, String name) {
-        return ApiClient.path("clusters", cluster, "rules", name);
+    private static String path(ClusterChoice cluster, String name) {
+        return ApiClient.path("clusters", cluster.name(), "rules", name);
     }
 
     private static Api.RuleChange withVms(String kind, boolean soft, List<String> vms) {

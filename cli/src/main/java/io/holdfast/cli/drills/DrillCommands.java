@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Waiting;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
@@ -23,13 +24,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast drill …}. */
 @Command(name = "drill", description = "A real failover on purpose, with a report")
 public final class DrillCommands implements Runnable {
-    private static final String CLUSTER = "The cluster, if not default";
     private static final String CONSENT = "allow-drill";
 
     /** The manager ends a drill after 20 minutes. */
@@ -79,8 +80,7 @@ public final class DrillCommands implements Runnable {
             @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The VM or host") @Nullable
                     String name,
             @Option(names = "--dry-run", description = "Only show what is expected") boolean dry,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+            @Mixin ClusterChoice cluster) {
         Session session = root.session();
         Api.Drill drill;
         try (Progress progress = session.progress()) {
@@ -103,7 +103,7 @@ public final class DrillCommands implements Runnable {
         return dry || drill.result().equals("passed") ? ExitCode.OK : ExitCode.NOT_WELL;
     }
 
-    private static Api.Drill awaitEnd(Session session, String cluster, Api.Drill begun) {
+    private static Api.Drill awaitEnd(Session session, ClusterChoice cluster, Api.Drill begun) {
         // The drill itself may take the manager away, so every failure is borne.
         return isOver(begun)
                 ? begun
@@ -118,9 +118,7 @@ public final class DrillCommands implements Runnable {
     }
 
     @Command(name = "list", description = "Past and scheduled drills")
-    int list(
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+    int list(@Mixin ClusterChoice cluster) {
         Session session = root.session();
         return session.show(session.api().get(drills(cluster)), Api.Drills::new, answer -> {
             Words words = session.words();
@@ -147,10 +145,7 @@ public final class DrillCommands implements Runnable {
     }
 
     @Command(name = "show", description = "The report of one drill")
-    int show(
-            @Parameters(paramLabel = "ID") String id,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+    int show(@Parameters(paramLabel = "ID") String id, @Mixin ClusterChoice cluster) {
         Session session = root.session();
         Api.Drill drill = find(session, cluster, id)
                 .orElseThrow(() -> root.wrong("there is no drill " + id + ": see holdfast drill list"));
@@ -169,8 +164,7 @@ public final class DrillCommands implements Runnable {
                             description = "The first time, in this machine's time zone")
                     String at,
             @Option(names = "--every-days", paramLabel = "N", defaultValue = "0", description = "Repeat it") int days,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+            @Mixin ClusterChoice cluster) {
         Api.NewDrillSchedule body =
                 new Api.NewDrillSchedule().kind(kind).target(name).everyDays(days);
         try {
@@ -183,25 +177,22 @@ public final class DrillCommands implements Runnable {
         }
         Session session = root.session();
         return session.done(
-                session.api().post(ApiClient.path("clusters", cluster, "drill-schedules"), body.json()),
+                session.api().post(ApiClient.path("clusters", cluster.name(), "drill-schedules"), body.json()),
                 "drill.scheduled");
     }
 
     @Command(name = "unschedule", description = "Removes a schedule")
-    int unschedule(
-            @Parameters(paramLabel = "ID") String id,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+    int unschedule(@Parameters(paramLabel = "ID") String id, @Mixin ClusterChoice cluster) {
         Session session = root.session();
-        session.api().delete(ApiClient.path("clusters", cluster, "drill-schedules", id));
+        session.api().delete(ApiClient.path("clusters", cluster.name(), "drill-schedules", id));
         return session.removed("drill.unscheduled");
     }
 
-    private static String drills(String cluster) {
-        return ApiClient.path("clusters", cluster, "drills");
+    private static String drills(ClusterChoice cluster) {
+        return ApiClient.path("clusters", cluster.name(), "drills");
     }
 
-    private static Optional<Api.Drill> find(Session session, String cluster, String id) {
+    private static Optional<Api.Drill> find(Session session, ClusterChoice cluster, String id) {
         return session.api().read(drills(cluster), Api.Drills::new).drills().stream()
                 .filter(drill -> drill.id().equals(id))
                 .findFirst();

@@ -2,6 +2,7 @@ package io.holdfast.cli.drills;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Elapsed;
@@ -12,15 +13,15 @@ import io.holdfast.cli.output.Words;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** {@code holdfast forecast}: the downtime to expect in a year. */
 @Command(name = "forecast", description = "Estimates the downtime of a year, and what would lower it most")
 public final class ForecastCommand implements Callable<Integer> {
     private final Holdfast root;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster, if not default")
-    private String cluster = "default";
+    @Mixin
+    private ClusterChoice cluster = new ClusterChoice();
 
     public ForecastCommand(Holdfast root) {
         this.root = root;
@@ -32,7 +33,7 @@ public final class ForecastCommand implements Callable<Integer> {
         String answer;
         try (Progress progress = session.progress()) {
             Progress.Step step = progress.begin(session.words().of("forecast.playing"));
-            answer = session.api().get(ApiClient.path("clusters", cluster, "forecast"));
+            answer = session.api().get(ApiClient.path("clusters", cluster.name(), "forecast"));
             step.done();
         }
         return session.show(answer, Api.Forecast::new, forecast -> print(session, forecast));

@@ -6,6 +6,7 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.clusters.ClusterCommands;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Progress;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -41,8 +43,8 @@ public final class WhatIfCommand implements Callable<Integer> {
     @Parameters(paramLabel = "HOST", description = "The hosts that fail")
     private List<String> hosts = new ArrayList<>();
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster, if not default")
-    private String cluster = "default";
+    @Mixin
+    private ClusterChoice cluster = new ClusterChoice();
 
     @Option(names = "--rack", paramLabel = "NAME", description = "All hosts of this rack fail")
     private @Nullable String rack;
@@ -104,7 +106,7 @@ public final class WhatIfCommand implements Callable<Integer> {
         String answer;
         try (Progress progress = session.progress()) {
             Progress.Step step = progress.begin(session.words().of("whatIf.playing"));
-            answer = session.api().post(ApiClient.path("clusters", cluster, "what-if", "preview"), body.json());
+            answer = session.api().post(ApiClient.path("clusters", cluster.name(), "what-if", "preview"), body.json());
             step.done();
         }
         session.show(answer, Api.Prediction::new, prediction -> print(session, prediction));

@@ -8,6 +8,7 @@ import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Given;
 import io.holdfast.cli.client.Json;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Cell;
@@ -48,8 +49,8 @@ final class VsphereImport implements Callable<Integer> {
     @Option(names = "--from", paramLabel = "CLUSTER", description = "The cluster in vSphere, where it has several")
     String from = "";
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster here")
-    String cluster = "default";
+    @Mixin
+    ClusterChoice cluster = new ClusterChoice();
 
     @Option(
             names = "--map",
@@ -106,8 +107,10 @@ final class VsphereImport implements Callable<Integer> {
         List<Api.PreviewVsphereRulesRequest.NamesItem> names = new ArrayList<>();
         renamed.forEach((there, here) -> names.add(
                 new Api.PreviewVsphereRulesRequest.NamesItem().there(there).here(here)));
-        Api.PreviewVsphereRulesRequest body =
-                new Api.PreviewVsphereRulesRequest().cluster(cluster).from(from).names(Given.list(names));
+        Api.PreviewVsphereRulesRequest body = new Api.PreviewVsphereRulesRequest()
+                .cluster(cluster.name())
+                .from(from)
+                .names(Given.list(names));
         List<Line> lines = new ArrayList<>();
         for (Api.VsphereSetting item : Json.parse(
                         login.post(root(), session, "/vsphere/rules/preview", body), Api.PreviewVsphereRulesAnswer::new)

@@ -2,6 +2,7 @@ package io.holdfast.cli.monitoring;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Elapsed;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code holdfast availability}: the monthly report of downtime. */
@@ -24,8 +26,8 @@ import picocli.CommandLine.Option;
 public final class AvailabilityCommand implements Callable<Integer> {
     private final Holdfast root;
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster, if not default")
-    private String cluster = "default";
+    @Mixin
+    private ClusterChoice cluster = new ClusterChoice();
 
     @Option(names = "--month", paramLabel = "YYYY-MM", description = "The month, if not the present one")
     private @Nullable String month;
@@ -48,7 +50,8 @@ public final class AvailabilityCommand implements Callable<Integer> {
         String answer;
         try (Progress progress = session.progress()) {
             Progress.Step step = progress.begin(session.words().of("availability.reading"));
-            answer = session.api().get(ApiClient.query(ApiClient.path("clusters", cluster, "availability"), query));
+            answer = session.api()
+                    .get(ApiClient.query(ApiClient.path("clusters", cluster.name(), "availability"), query));
             step.done();
         }
         return session.show(answer, Api.Availability::new, report -> print(session, report));

@@ -3,6 +3,7 @@ package io.holdfast.cli.network;
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.Json;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
@@ -31,12 +32,9 @@ public final class HostNetworkCommands implements Runnable {
         this.root = root;
     }
 
-    static final class Target {
-        @Option(names = "--cluster", paramLabel = "NAME", description = "Name or id (default)")
-        String cluster = "default";
-
+    static final class Target extends ClusterChoice {
         String path() {
-            return ApiClient.path("clusters", cluster, "host-networks");
+            return ApiClient.path("clusters", super.name(), "host-networks");
         }
     }
 

@@ -2,6 +2,7 @@ package io.holdfast.cli.network;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
@@ -73,16 +74,10 @@ public final class SwitchCommands implements Runnable {
     }
 
     @Command(name = "list", description = "All switches of a cluster")
-    int list(
-            @Option(
-                            names = "--cluster",
-                            paramLabel = "NAME",
-                            defaultValue = "default",
-                            description = "Name or id (default)")
-                    String cluster) {
+    int list(@Mixin ClusterChoice cluster) {
         Session session = root.session();
         return session.show(
-                session.api().get(ApiClient.path("clusters", cluster, "switches")),
+                session.api().get(ApiClient.path("clusters", cluster.name(), "switches")),
                 Api.ListSwitchesAnswer::new,
                 answer -> {
                     Table table = session.table("name", "uplink", "bond", "mtu", "networks", "state");

@@ -5,34 +5,31 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Waiting;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Progress;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Names a distributed switch on the command line, changes it, and follows the rollout. */
-final class SwitchEdit {
+final class SwitchEdit extends ClusterChoice {
     private static final Set<String> UNDER_WAY = Set.of("pending", "applying");
 
     @Parameters(index = "0", paramLabel = "SWITCH")
     String name = "";
 
-    @Option(names = "--cluster", paramLabel = "NAME", description = "Name or id (default)")
-    String cluster = "default";
-
     String path() {
-        return ApiClient.path("clusters", cluster, "switches", name);
+        return ApiClient.path("clusters", super.name(), "switches", name);
     }
 
     /** One that does not exist, if there is no such switch. */
     Api.Switch find(Session session) {
         return session
                 .api()
-                .read(ApiClient.path("clusters", cluster, "switches"), Api.ListSwitchesAnswer::new)
+                .read(ApiClient.path("clusters", super.name(), "switches"), Api.ListSwitchesAnswer::new)
                 .items()
                 .stream()
                 .filter(one -> one.name().equals(name))

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Waiting;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Progress;
@@ -25,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code holdfast selftest}. */
@@ -41,11 +43,8 @@ public final class SelftestCommand implements Callable<Integer> {
 
     private final Holdfast root;
 
-    @Option(
-            names = "--cluster",
-            paramLabel = "NAME",
-            description = "Default: the only cluster, or the one called default")
-    private String cluster = "";
+    @Mixin
+    private ClusterChoice cluster = new ClusterChoice();
 
     @Option(
             names = "--minutes",
@@ -124,15 +123,7 @@ public final class SelftestCommand implements Callable<Integer> {
     }
 
     private Api.Cluster cluster(ApiClient api) {
-        if (!cluster.isEmpty()) {
-            return api.read(ApiClient.path("clusters", cluster), Api.Cluster::new);
-        }
-        List<Api.Cluster> all =
-                api.read("/clusters", Api.ListClustersAnswer::new).items();
-        return all.stream()
-                .filter(each -> all.size() == 1 || each.name().equals("default"))
-                .findFirst()
-                .orElseThrow(() -> root.wrong("there are several clusters; choose one with --cluster"));
+        return api.read(ApiClient.path("clusters", cluster.name()), Api.Cluster::new);
     }
 
     private static int cleanUp(Session session, Requests requests, String path) {

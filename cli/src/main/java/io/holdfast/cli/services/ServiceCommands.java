@@ -2,6 +2,7 @@ package io.holdfast.cli.services;
 
 import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiClient;
+import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
@@ -26,7 +27,6 @@ import picocli.CommandLine.Parameters;
 /** {@code holdfast service …}. */
 @Command(name = "service", description = "VMs that serve together, their probe, and their recovery time (RTO)")
 public final class ServiceCommands implements Runnable {
-    private static final String CLUSTER = "The cluster, if not default";
 
     private final Holdfast root;
 
@@ -76,12 +76,10 @@ public final class ServiceCommands implements Runnable {
     }
 
     @Command(name = "list", description = "All services of a cluster")
-    int list(
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+    int list(@Mixin ClusterChoice cluster) {
         Session session = root.session();
         return session.show(
-                session.api().get(ApiClient.path("clusters", cluster, "services")),
+                session.api().get(ApiClient.path("clusters", cluster.name(), "services")),
                 Api.ListServicesAnswer::new,
                 answer -> {
                     Table table = session.table("name", "state", "vms", "probe", ">recoveryTime", ">predicted");
@@ -101,10 +99,7 @@ public final class ServiceCommands implements Runnable {
     }
 
     @Command(name = "show", description = "One service, and what each of its VMs answers")
-    int show(
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+    int show(@Parameters(paramLabel = "NAME") String name, @Mixin ClusterChoice cluster) {
         Session session = root.session();
         return session.show(session.api().get(path(cluster, name)), Api.Service::new, service -> {
             session.details()
@@ -157,8 +152,7 @@ public final class ServiceCommands implements Runnable {
                             defaultValue = "0",
                             description = "Resets a guest that has answered, and then fails for so long")
                     int reset,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+            @Mixin ClusterChoice cluster) {
         Api.ServiceChange body = new Api.ServiceChange()
                 .vms(vms.stream().map(ServiceCommands::member).toList())
                 .probe(probe(probe))
@@ -170,17 +164,14 @@ public final class ServiceCommands implements Runnable {
     }
 
     @Command(name = "remove", description = "Removes a service; its VMs stay")
-    int remove(
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--cluster", paramLabel = "NAME", defaultValue = "default", description = CLUSTER)
-                    String cluster) {
+    int remove(@Parameters(paramLabel = "NAME") String name, @Mixin ClusterChoice cluster) {
         Session session = root.session();
         session.api().delete(path(cluster, name));
         return session.removed("service.removed", name);
     }
 
-    private static String path(String cluster, String name) {
-        return ApiClient.path("clusters", cluster, "services", name);
+    private static String path(ClusterChoice cluster, String name) {
+        return ApiClient.path("clusters", cluster.name(), "services", name);
     }
 
     private static Api.ServiceChange.VmsItem member(String word) {

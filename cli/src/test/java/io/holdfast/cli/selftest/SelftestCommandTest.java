@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SelftestCommandTest {
     private final RecordedServer server = new RecordedServer()
-            .text("GET /clusters", 200, "{\"items\": [{\"id\": \"c\", \"name\": \"east\", \"startTimeoutMillis\": 1}]}")
+            .text("GET /clusters/default", 200, "{\"id\": \"c\", \"name\": \"east\", \"startTimeoutMillis\": 1}")
             .text("GET /datastores", 200, "{\"items\": [{\"name\": \"store\", \"nfs\": {}}]}")
             .text("GET /volumes", 200, "{\"items\": [{\"name\": \"db-disk0\"}]}")
             .text("GET /vms", 200, "{\"items\": []}")

@@ -5,6 +5,7 @@ import static io.holdfast.provider.schema.Attribute.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.provider.schema.Attribute;
+import io.holdfast.provider.schema.Change;
 import io.holdfast.provider.schema.Refusal;
 import io.holdfast.provider.schema.Values;
 import java.util.ArrayList;
@@ -22,14 +23,26 @@ final class Names {
     }
 
     static Attribute cluster() {
-        return text("cluster", "The name of its cluster.").orElse("default");
+        return text("cluster", "The name of its cluster. Default: the one called default, or else the only one.")
+                .kept();
+    }
+
+    /** Gives a new thing without a cluster the one that the manager chooses. It stays there. */
+    static void chooseCluster(Connection manager, Change change) {
+        if (!Values.given(change.planned().path("cluster"))) {
+            change.planned().put("cluster", defaultCluster(manager));
+        }
+    }
+
+    private static String defaultCluster(Connection manager) {
+        return Values.text(manager.get("/default-cluster"), "name");
     }
 
     /** The id of an import, such as CLUSTER/NAME. The cluster may be left out. */
-    static ObjectNode split(String id, String... attributes) {
+    static ObjectNode split(Connection manager, String id, String... attributes) {
         List<String> parts = new ArrayList<>(List.of(id.split("/", -1)));
         if (parts.size() == attributes.length - 1) {
-            parts.addFirst("default");
+            parts.addFirst(defaultCluster(manager));
         }
         if (parts.size() != attributes.length || parts.contains("")) {
             throw new Refusal(

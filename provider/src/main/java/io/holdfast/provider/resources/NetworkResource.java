@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code holdfast_network}: a port group of a distributed switch. */
-record NetworkResource(Switches switches) implements Resource {
+record NetworkResource(Connection manager, Switches switches) implements Resource {
     private static final String VLANS = "\\d{1,4}(-\\d{1,4})?";
     private static final Block FIREWALL = Block.many(
             "firewall",
@@ -74,6 +74,7 @@ record NetworkResource(Switches switches) implements Resource {
 
     @Override
     public void create(Change change) {
+        Names.chooseCluster(manager, change);
         String id = Names.id(change.planned(), "cluster", "switch", "name");
         switches.edit(
                 path(change.planned()),
@@ -162,7 +163,7 @@ record NetworkResource(Switches switches) implements Resource {
 
     @Override
     public JsonNode imported(String id) {
-        return Names.split(id, "cluster", "switch", "name");
+        return Names.split(manager, id, "cluster", "switch", "name");
     }
 
     private static String path(JsonNode values) {

@@ -14,8 +14,8 @@ public interface Resource {
         return List.of(
                 new VmResource(manager),
                 new VolumeResource(manager),
-                new SwitchResource(switches),
-                new NetworkResource(switches),
+                new SwitchResource(manager, switches),
+                new NetworkResource(manager, switches),
                 new RuleResource(manager),
                 new BackupPolicyResource(manager),
                 new PeerSiteResource(manager),

@@ -92,6 +92,7 @@ record RuleResource(Connection manager) implements Resource {
 
     @Override
     public void create(Change change) {
+        Names.chooseCluster(manager, change);
         String id = Names.id(change.planned(), "cluster", "name");
         if (manager.find(path(change.planned())) != null) {
             throw Names.taken("rule", id);
@@ -169,7 +170,7 @@ record RuleResource(Connection manager) implements Resource {
 
     @Override
     public JsonNode imported(String id) {
-        return Names.split(id, "cluster", "name");
+        return Names.split(manager, id, "cluster", "name");
     }
 
     private static String path(JsonNode values) {

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@code holdfast_switch}. It leaves the networks on it alone. */
-record SwitchResource(Switches switches) implements Resource {
+record SwitchResource(Connection manager, Switches switches) implements Resource {
     private static final Block HOST = Block.many(
             "host",
             "For a host whose cards have other names.",
@@ -49,6 +49,7 @@ record SwitchResource(Switches switches) implements Resource {
 
     @Override
     public void create(Change change) {
+        Names.chooseCluster(manager, change);
         String id = Names.id(change.planned(), "cluster", "name");
         if (switches.find(path(change.planned())) != null) {
             throw Names.taken("switch", id);
@@ -98,7 +99,7 @@ record SwitchResource(Switches switches) implements Resource {
 
     @Override
     public JsonNode imported(String id) {
-        return Names.split(id, "cluster", "name");
+        return Names.split(manager, id, "cluster", "name");
     }
 
     private static String path(JsonNode values) {

@@ -96,13 +96,19 @@ public final class Directory {
         return found;
     }
 
-    /** For a request that names none: the caller's only cluster, or else the one called {@code default}. */
-    public String usualCluster() {
-        List<State> allowed = Rights.present().among(clusters.states());
-        return allowed.size() == 1 ? allowed.getFirst().cluster().id().value() : "default";
+    /** For a request that names none: the one called {@code default}, or else the caller's only cluster. */
+    public ClusterLoop defaultCluster() {
+        List<State> seen = Rights.present().among(clusters.states());
+        List<String> names =
+                seen.stream().map(state -> state.cluster().name()).sorted().toList();
+        if (names.size() > 1 && !names.contains("default")) {
+            throw ProblemException.about("cluster", InventoryProblem.CLUSTER_NEEDED, String.join(", ", names));
+        }
+        return cluster(
+                "cluster", seen.size() == 1 ? seen.getFirst().cluster().id().value() : "default");
     }
 
-    /** The cluster that a body names, else the only one that has what the body builds on, else the usual one. */
+    /** The cluster that a body names, else the only one that has what the body builds on, else the default one. */
     public ClusterLoop clusterOf(Fields fields) {
         if (!fields.isNull("cluster")) {
             return cluster("cluster", fields.text("cluster"));
@@ -114,12 +120,7 @@ public final class Directory {
         if (fitting.size() == 1) {
             return cluster("cluster", fitting.getFirst().cluster().id().value());
         }
-        List<String> names =
-                seen.stream().map(state -> state.cluster().name()).sorted().toList();
-        if (names.size() > 1 && !names.contains("default")) {
-            throw ProblemException.about("cluster", InventoryProblem.CLUSTER_NEEDED, String.join(", ", names));
-        }
-        return cluster("cluster", usualCluster());
+        return defaultCluster();
     }
 
     /** Whether it has the body's datastore, or else its original VM or its template. */
@@ -250,7 +251,7 @@ public final class Directory {
         return found.getFirst();
     }
 
-    /** The cluster of a body: the one that it names, else that of the folder in this field, else the usual one. */
+    /** The cluster of a body: the one that it names, else that of the folder in this field, else the default one. */
     public ClusterLoop clusterOf(Fields fields, String folderField) {
         String folder = fields.text(folderField, "");
         if (fields.has("cluster") || isRoot(folder)) {

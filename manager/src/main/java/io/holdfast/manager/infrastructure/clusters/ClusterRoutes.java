@@ -24,6 +24,7 @@ import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.frame.view.Fields;
 import io.holdfast.manager.frame.view.InventoryView;
+import io.holdfast.manager.frame.view.References;
 import io.holdfast.manager.storage.datastores.CephFields;
 import io.javalin.http.Context;
 import java.util.ArrayList;
@@ -71,11 +72,16 @@ public final class ClusterRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.get("/clusters", this::list),
+                Route.get("/default-cluster", this::nameDefault),
                 Route.post("/clusters", this::create),
                 Route.get("/clusters/{cluster}", this::show),
                 Route.patch("/clusters/{cluster}", this::change),
                 Route.post("/clusters/{cluster}/actions/release-brake", this::releaseBrake),
                 Route.post("/clusters/{cluster}/actions/adopt", this::adopt));
+    }
+
+    private void nameDefault(Context context) {
+        Answers.json(context, References.cluster(directory.defaultCluster().state()));
     }
 
     private void list(Context context) {

@@ -161,6 +161,7 @@ public final class Permissions {
             administrator     POST   /receivers/{receiver}/actions/test                       one
 
             viewer            GET    /clusters                                       cluster
+            viewer            GET    /default-cluster                                cluster
             administrator     POST   /clusters                                                two-if
             viewer            GET    /clusters/{cluster}                             cluster
             administrator     PATCH  /clusters/{cluster}                             cluster  two-if

@@ -240,14 +240,8 @@ public final class Stakes {
 
     private Stake recovery(Context context) {
         String cluster = Fields.of(context.body()).text("cluster", "");
-        ObjectNode asked = body(context)
-                .put(
-                        "cluster",
-                        directory
-                                .cluster("cluster", cluster.isEmpty() ? directory.usualCluster() : cluster)
-                                .cluster()
-                                .value());
-        return stake(context, asked);
+        var loop = cluster.isEmpty() ? directory.defaultCluster() : directory.cluster("cluster", cluster);
+        return stake(context, body(context).put("cluster", loop.cluster().value()));
     }
 
     private Stake failover(Context context) {
