@@ -33,6 +33,7 @@ export const elsewhere = {
   "ChangeCluster POST /vms/{vm}/actions/change-cluster": "needs hosts in two clusters: ChangeCluster.test.tsx",
   "ChangeCluster POST /hosts/{host}/actions/change-cluster": "needs hosts in two clusters: ChangeCluster.test.tsx",
   "ChangeCluster POST /volumes/{volume}/actions/change-cluster": "needs hosts in two clusters: ChangeCluster.test.tsx",
+  "RetireCluster POST /clusters/{cluster}/actions/retire": "needs hosts in two clusters: ChangeCluster.test.tsx",
   "Unverified POST /vms/{vm}/actions/accept": "needs a restored manager: Unverified.test.tsx",
   "Approvals POST /approvals/{approval}/actions/approve": "needs the four-eyes rule: Approvals.test.tsx",
   "Approvals DELETE /approvals/{approval}": "needs the four-eyes rule: Approvals.test.tsx",

@@ -111,6 +111,16 @@ export const clusterActions: Action<Cluster>[] = [
   },
   shutDownCluster,
   {
+    key: "retireCluster",
+    label: (words) => words.t("retirement.title"),
+    group: "remove",
+    role: "administrator",
+    place: everywhere,
+    isDanger: true,
+    isShown: () => store.read().clusters.length > 1,
+    Dialog: lazy(async () => ({ default: (await import("./RetireCluster")).RetireCluster })),
+  },
+  {
     key: "removeCluster",
     label: (words) => words.t("clusterAction.remove"),
     icon: <DeleteOutlined />,

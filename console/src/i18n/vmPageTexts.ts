@@ -87,6 +87,16 @@ export const vmPageEn = {
     mustBeOff: "Shut it down first",
     noDisk: "It has no disk",
   },
+  retirement: {
+    title: "Retire cluster",
+    means:
+      "Its VMs, templates and ISOs migrate to the target. Its switches, datastores and hosts are then removed, and so is the cluster.",
+    keepHosts: "Only empty it, and keep its hosts and datastores",
+    restart: "Migrate, and restart once ({{number}}): {{names}}",
+    move: "Migrate ({{number}}): {{names}}",
+    remove: "Are removed ({{number}}): {{names}}",
+    blocked: "It cannot be retired yet",
+  },
   changeCluster: {
     target: "Target cluster",
     none: "There is no other cluster.",
@@ -341,6 +351,15 @@ export const vmPageZh: typeof vmPageEn = {
     moveOff: "只能迁移运行中的虚拟机；启动时会自动选择主机。",
     mustBeOff: "请先关机",
     noDisk: "没有磁盘",
+  },
+  retirement: {
+    title: "退役集群",
+    means: "其虚拟机、模板和 ISO 将迁移到目标集群，随后移除其交换机、数据存储、主机以及集群本身。",
+    keepHosts: "只清空集群，保留其主机和数据存储",
+    restart: "迁移并重启一次（{{number}} 个）：{{names}}",
+    move: "迁移（{{number}} 个）：{{names}}",
+    remove: "将被移除（{{number}} 个）：{{names}}",
+    blocked: "暂时无法退役",
   },
   changeCluster: {
     target: "目标集群",

@@ -1,6 +1,7 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import type { Host, Vm } from "../model/types";
+import { RetireCluster } from "../cluster/RetireCluster";
+import type { Cluster, Host, Vm } from "../model/types";
 import type { Volume } from "../storage/volumes";
 import { show } from "../testing/render";
 import { ChangeHostCluster, ChangeTemplateCluster, ChangeVmCluster } from "./ChangeCluster";
@@ -60,6 +61,28 @@ it("begins one task for VMs that are tied together", async () => {
   await waitFor(() =>
     expect(sent).toEqual(["/vms/left/actions/change-cluster c2", "/vms/web/actions/change-cluster c2"]),
   );
+});
+
+it("retires a cluster only once nothing blocks it", async () => {
+  const sent: unknown[] = [];
+  vi.stubGlobal("fetch", async (request: Request) => {
+    if (request.method === "POST") sent.push(await request.json());
+    if (request.url.includes("/datastores")) return Response.json({ items: [] });
+    const blockers = request.url.includes("keepHosts=true")
+      ? []
+      : [{ text: { en: "It has the arbiter.", zh: "仲裁。" } }];
+    return Response.json({ items: [{ kind: "vm", name: "web", outcome: "restart" }], blockers });
+  });
+  const old = { id: "c1", name: "default", networks: ["business"] } as unknown as Cluster;
+  await show(<RetireCluster things={[old]} onClose={() => {}} />);
+  await screen.findByText("It has the arbiter.");
+  screen.getByText("Migrate, and restart once (1): web");
+  const button = () => screen.getByText("Retire cluster").closest("button");
+  expect(button()?.disabled).toBe(true);
+  fireEvent.click(screen.getByText(/Only empty it/));
+  await waitFor(() => expect(button()?.disabled).toBe(false));
+  submit();
+  await waitFor(() => expect(sent).toMatchObject([{ to: "c2", keepHosts: true }]));
 });
 
 it("gives a template to the other cluster", async () => {

@@ -632,6 +632,47 @@ paths:
       responses:
         '204': {description: Removed}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/retirement:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    get:
+      operationId: previewRetirement
+      x-role: viewer
+      summary: What retiring the cluster would move and remove, and all that blocks it
+      parameters:
+        - {name: to, in: query, required: true, description: Name or id of the target, schema: {type: string}}
+        - {name: datastore, in: query, required: false, description: 'Name or id, in the target', schema: {type: string}}
+        - {name: networks, in: query, required: false, description: 'FORMER=NEW, separated by commas', schema: {type: string}}
+        - {name: discardMemory, in: query, required: false, schema: {type: boolean, default: false}}
+        - {name: keepHosts, in: query, required: false, schema: {type: boolean, default: false}}
+      responses:
+        '200': {description: The preview, content: {application/json: {schema: {$ref: '#/components/schemas/Retirement'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/actions/retire:
+    parameters: [{$ref: '#/components/parameters/Cluster'}]
+    post:
+      operationId: retireCluster
+      x-role: administrator
+      summary: Migrate all VMs, templates and ISOs to another cluster, and remove this one with its hosts and datastores
+      description: Running VMs restart once. It is refused while the preview has a blocker. See `docs/guides/change-cluster.md`.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [to]
+              properties:
+                to: {type: string, description: Name or id of the target}
+                datastore: {type: string, description: 'Name or id, in the target. Default: the one with the most free space, for each migration'}
+                networks: {type: array, items: {type: string}, description: 'FORMER=NEW for each network that has another name there'}
+                discardMemory: {type: boolean, default: false, description: Snapshots with memory keep only their disks}
+                keepHosts: {type: boolean, default: false, description: 'Only empty it. The cluster stays with its hosts, datastores and switches'}
+            examples:
+              plain: {value: {to: gen2}}
+      responses:
+        '202': {description: 'Begun; follow `taskId`', content: {application/json: {schema: {$ref: '#/components/schemas/Retirement'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/actions/release-brake:
     parameters: [{$ref: '#/components/parameters/Cluster'}]
     post:
@@ -7347,6 +7388,20 @@ components:
           description: '`depends`: on the disk or snapshot that is named. `ends-work`: accepted, and the work that the condition names fails'
         condition: {$ref: '#/components/schemas/Text'}
         refusal: {$ref: '#/components/schemas/Text'}
+    Retirement:
+      type: object
+      required: [items, blockers]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/RetirementItem'}}
+        blockers: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Empty: it can begin'}
+        taskId: {type: string, description: Once it has begun}
+    RetirementItem:
+      type: object
+      required: [kind, name, outcome]
+      properties:
+        kind: {type: string, enum: [image, vm, template, switch, datastore, host, cluster]}
+        name: {type: string}
+        outcome: {type: string, enum: [move, restart, remove], description: '`restart`: it moves, and its guest restarts once. An image is removed if the target has it already'}
     ClusterChangePreview:
       type: object
       required: [cluster, restarts, partners, blockers]

@@ -29,6 +29,7 @@ import io.holdfast.manager.frame.view.DatabaseWatch;
 import io.holdfast.manager.frame.view.PowerMonitor;
 import io.holdfast.manager.frame.work.Workers;
 import io.holdfast.manager.infrastructure.clusters.ClustersFeature;
+import io.holdfast.manager.infrastructure.hosts.HostRemoval;
 import io.holdfast.manager.infrastructure.hosts.HostsFeature;
 import io.holdfast.manager.infrastructure.performance.PerformanceFeature;
 import io.holdfast.manager.infrastructure.performance.PerformanceHistory;
@@ -163,7 +164,8 @@ record Features(
         AdmissionControl admission = new AdmissionControl(readiness);
         RescueFeature.add(frame);
         SnapshotsFeature.add(frame, volumes, admission);
-        CrossClusterFeature.add(frame, volumes, admission, ceph);
+        CrossClusterFeature.add(
+                frame, volumes, admission, ceph, new HostRemoval(frame.tasks(), arbiter, monitor, frame.link()));
         ScreenRoutes screens = VmsFeature.add(
                 frame,
                 volumes,

@@ -238,7 +238,8 @@ final class ClusterTrials {
         trials.type("host enrol far --out $here/far", "far");
         trials.type("host move far --cluster default").exits(4);
         trials.type("vm migrate vm1 --cluster branch --dry-run").exits(4);
-        trials.type("template migrate --in-cluster branch --cluster default");
+        trials.type("template migrate --in-cluster branch --cluster default", "branch");
+        trials.type("cluster retire branch --to default --dry-run", "far");
         trials.type("cluster remove branch").exits(4);
         trials.type("host remove far", "far");
         trials.type("cluster remove branch", "branch");

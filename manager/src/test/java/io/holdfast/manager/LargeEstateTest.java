@@ -64,10 +64,15 @@ class LargeEstateTest {
         type("vm stop --in-folder /shop --wait");
         assertThat(list("/vms").map(vm -> vm.path("state").asText())).containsOnly("stopped");
 
-        type("vm migrate --in-cluster default --cluster gen2 --wait");
+        type("cluster retire default --to gen2");
         assertThat(list("/vms").map(vm -> vm.at("/cluster/name").asText()))
                 .hasSize(VMS)
                 .containsOnly("gen2");
+        assertThat(world.get("/clusters").path("items")).hasSize(1);
+        for (String line :
+                List.of("rule list", "service list", "switch list", "policy show", "cluster show", "balance")) {
+            type(line);
+        }
     }
 
     private Stream<JsonNode> list(String path) {

@@ -116,6 +116,7 @@ final class TaskTrials {
             case HOST_SHUTDOWN -> drain("shutdown", "{}");
             case CLUSTER_SHUTDOWN -> clusterShutdown();
             case CLUSTER_START -> clusterStart();
+            case RETIREMENT -> retirement();
             case SWITCH_ROLLOUT -> rollout();
             case HOST_NETWORKS -> hostNetworks();
             case DRILL -> drill();
@@ -402,6 +403,14 @@ final class TaskTrials {
                 .then(() -> assertThat(
                                 world.get("/vms/" + vm).at("/cluster/name").asText())
                         .isEqualTo("gen2"));
+    }
+
+    private Trial retirement() {
+        String old = world.addClusterWithVm();
+        return post("/clusters/" + old + "/actions/retire", "{'to': 'default'}").then(() -> {
+            assertThat(world.get("/vms/" + old).at("/cluster/name").asText()).isEqualTo("default");
+            assertThat(world.send("GET", "/clusters/" + old, "").status()).isEqualTo(404);
+        });
     }
 
     private Trial diskMove(String vm) {

@@ -183,6 +183,24 @@ final class TaskWorld implements AutoCloseable {
         must("POST", "/datastores", "{'cluster': 'gen2', 'name': 'fresh', 'sharedPath': {'path': '/srv/fresh'}}");
     }
 
+    /** Returns the name that the cluster, its host, its datastore and its stopped VM have. */
+    String addClusterWithVm() {
+        String name = name();
+        String own = "{'cluster': '%1$s', 'name': '%1$s', ".formatted(name);
+        must("POST", "/clusters", "{'name': '" + name + "'}");
+        TwinHost _ = agents.add(must("POST", "/hosts", own + "'address': '" + name + ".example'}")
+                .path("id")
+                .asText());
+        until(name, () -> get("/hosts/" + name).at("/agent/state").asText().equals("connected"));
+        must("POST", "/datastores", own + "'sharedPath': {'path': '/srv/" + name + "'}}");
+        must(
+                "POST",
+                "/vms",
+                own + "'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [{'datastore': '" + name
+                        + "', 'sizeBytes': 1048576}]}");
+        return name;
+    }
+
     void replaceLeader(Runnable meanwhile) {
         manager.close();
         agents.detach();

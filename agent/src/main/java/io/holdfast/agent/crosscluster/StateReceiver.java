@@ -47,6 +47,9 @@ final class StateReceiver {
             // An adopted disk can be larger than its record says.
             sizeBytes =
                     Math.ceilDiv(Math.max(asked.getSizeBytes(), pieces.take().getSizeBytes()), SECTOR) * SECTOR;
+            if (asked.getRaw()) {
+                draft.preferRaw();
+            }
             draft.create(sizeBytes);
             draft.write(sizeBytes, (image, room) -> {
                 for (DiskPiece.End end = receiveState(image, room); !end.getLast(); end = receiveState(image, room)) {

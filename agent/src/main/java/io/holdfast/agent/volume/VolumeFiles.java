@@ -79,6 +79,7 @@ public final class VolumeFiles {
         private final VolumeStore store;
         private final SpaceGuard space;
         private final boolean shared;
+        private DiskFormat format;
 
         /** Of a shared volume: the file that has yet to be made raw. */
         private @Nullable Path upload;
@@ -87,6 +88,7 @@ public final class VolumeFiles {
 
         private Draft(Datastore datastore, String file, String name, boolean shared) throws IOException {
             this.shared = shared;
+            format = shared ? DiskFormat.DISK_SHARED : format(datastore);
             this.datastore = datastore;
             this.file = file;
             this.name = name;
@@ -116,7 +118,7 @@ public final class VolumeFiles {
 
         /** Whether it lies in a {@link Container}. */
         public boolean inContainer() {
-            return Encryption.of(file) && format() != DiskFormat.DISK_QCOW2;
+            return Encryption.of(file) && format != DiskFormat.DISK_QCOW2;
         }
 
         private Container container(long sizeBytes, DiskFormat format) throws IOException {
@@ -167,7 +169,7 @@ public final class VolumeFiles {
             } else if (shared) {
                 create(sizeBytes);
                 converter.convert(source.between(List.of("-n", "--target-is-zero", "-O", "raw"), image().argument()));
-            } else if (raw && format() == DiskFormat.DISK_QCOW2) {
+            } else if (raw && format == DiskFormat.DISK_QCOW2) {
                 converter.convert(
                         source.between(List.of("-O", "raw"), path(sizeBytes).toString()));
             } else {
@@ -175,13 +177,14 @@ public final class VolumeFiles {
             }
         }
 
-        private DiskFormat format() {
-            return shared ? DiskFormat.DISK_SHARED : VolumeFiles.format(datastore);
+        /** In a directory, the disk that is created next is a raw file. Other storage has only one format. */
+        public void preferRaw() {
+            format = directory(datastore).isPresent() ? DiskFormat.DISK_RAW : format;
         }
 
         /** The draft for QEMU's tools. */
         public Image image() throws IOException {
-            return inspection.image(datastore, name, format());
+            return inspection.image(datastore, name, format);
         }
 
         /** It gets all its room when it is made. */
@@ -205,7 +208,7 @@ public final class VolumeFiles {
             return copy.getMayShareBlocks()
                     && copy.getSourceDatastore().getDatastoreId().equals(datastore.getDatastoreId())
                     && !shared
-                    && copy.getSourceFormat() == format()
+                    && copy.getSourceFormat() == format
                     && !Encryption.of(file)
                     && !Encryption.of(copy.getSourceVolume())
                     && store.cloneImage(checked(datastore, copy.getSourceVolume()), name, copy.getSizeBytes());
@@ -217,10 +220,10 @@ public final class VolumeFiles {
                 Seed.write(path(), contents);
                 return;
             }
-            DiskFormat format = directory(datastore).isPresent() ? DiskFormat.DISK_RAW : format();
-            store.create(name, Seed.BYTES, format);
-            String target = inspection.image(datastore, name, format).argument();
-            String driver = format == DiskFormat.DISK_QCOW2 ? "qcow2" : "luks";
+            DiskFormat own = directory(datastore).isPresent() ? DiskFormat.DISK_RAW : format;
+            store.create(name, Seed.BYTES, own);
+            String target = inspection.image(datastore, name, own).argument();
+            String driver = own == DiskFormat.DISK_QCOW2 ? "qcow2" : "luks";
             Path _ = FirmwareVolume.withFile(raw -> {
                 Seed.write(raw, contents);
                 String source = FirmwareVolume.rawImage(raw).argument();
@@ -235,7 +238,7 @@ public final class VolumeFiles {
                 // Thin volumes beside it must still be able to grow.
                 space.require(sizeBytes);
             }
-            create(sizeBytes, format());
+            create(sizeBytes, format);
         }
 
         private void create(long sizeBytes, DiskFormat format) throws IOException, InterruptedException {
@@ -258,7 +261,7 @@ public final class VolumeFiles {
                 if (!thick()) {
                     space.require(sizeBytes);
                 }
-                container(sizeBytes, format()).zeroAll();
+                container(sizeBytes, format).zeroAll();
             }
             writeOnly(sizeBytes, content);
         }

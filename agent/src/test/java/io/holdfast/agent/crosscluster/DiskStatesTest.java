@@ -121,6 +121,7 @@ class DiskStatesTest {
                 .setDatastore(datastore)
                 .setFile(name)
                 .setSizeBytes(8 * MIB)
+                .setRaw(name.endsWith(".iso"))
                 .build();
         new StateReceiver(asked, new Line(_ -> {}, sent)).receive(volumes, "op");
     }
@@ -166,6 +167,11 @@ class DiskStatesTest {
         send("old.raw", "", "");
         receive("new.qcow2");
         tool("compare", image("old.raw").argument(), image("new.qcow2").argument());
+
+        send("old.raw", "", "");
+        receive("new.iso");
+        assertThat(Files.mismatch(folder.resolve("new.iso"), folder.resolve("old.raw")))
+                .isEqualTo(-1);
 
         send("old.raw", "", "");
         sent.removeLast();

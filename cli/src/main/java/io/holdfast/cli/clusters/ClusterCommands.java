@@ -22,10 +22,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code holdfast cluster …}. */
-@Command(name = "cluster", description = "Clusters and their settings")
+@Command(name = "cluster", description = "Clusters and their settings", subcommands = ClusterRetirement.class)
 public final class ClusterCommands implements Runnable {
 
-    private final Holdfast root;
+    final Holdfast root;
 
     public ClusterCommands(Holdfast root) {
         this.root = root;
@@ -34,7 +34,7 @@ public final class ClusterCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with clusters: list, show, add, set, remove, cpu, raise-cpu, shutdown, start, release-brake or adopt");
+                "say what to do with clusters: list, show, add, set, retire, remove, cpu, raise-cpu, shutdown, start, release-brake or adopt");
     }
 
     @Command(name = "list", description = "All clusters")
@@ -56,7 +56,8 @@ public final class ClusterCommands implements Runnable {
 
     @Command(name = "show", description = "One cluster's settings")
     int show(
-            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable
+                    String name) {
         Session session = root.session();
         return session.show(
                 session.api().get(ApiClient.path("clusters", orDefault(name))),
@@ -113,7 +114,8 @@ public final class ClusterCommands implements Runnable {
             description = "The CPU baseline, the hosts' CPUs, and the guests that must restart to change their host",
             footer = {"", "See: holdfast help cpu-compatibility"})
     int cpu(
-            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable
+                    String name) {
         return new ClusterCpu(root.session(), orDefault(name)).show();
     }
 
@@ -130,7 +132,8 @@ public final class ClusterCommands implements Runnable {
             description = "Sets the CPU baseline to all that the hosts share; running guests keep their CPU",
             footer = {"", "See: holdfast help cpu-compatibility"})
     int raiseCpu(
-            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name,
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable
+                    String name,
             @Option(names = "--allow-lower", description = "Also when the baseline loses features by that")
                     boolean allowLower,
             @Option(names = "--all-vms", description = "Every VM gets the CPU model auto at its next start")
@@ -153,7 +156,8 @@ public final class ClusterCommands implements Runnable {
             name = "start",
             description = "Ends a planned shutdown: switches the hosts on, and waits for their virtual machines")
     int start(
-            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable
+                    String name) {
         return new ClusterPower(root.session(), orDefault(name)).start();
     }
 
@@ -161,7 +165,8 @@ public final class ClusterCommands implements Runnable {
             name = "release-brake",
             description = "Lets forced power-off go on, once, although many hosts failed at a time")
     int releaseBrake(
-            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable String name) {
+            @Parameters(paramLabel = "NAME", arity = "0..1", description = ClusterChoice.DESCRIPTION) @Nullable
+                    String name) {
         Session session = root.session();
         String chosen = orDefault(name);
         String answer = session.api().post(ApiClient.path("clusters", chosen) + "/actions/release-brake", null);

@@ -231,7 +231,7 @@ public final class TemplateCommands implements Runnable {
                                 Api.ListVolumesAnswer::new)
                         .items();
         if (images.isEmpty()) {
-            session.forPeople().line(session.words().of("none.templates"));
+            session.forPeople().line(session.words().of("none.templatesIn", String.valueOf(from)));
         }
         Api.ChangeTemplateClusterRequest body = new Api.ChangeTemplateClusterRequest()
                 .cluster(cluster)

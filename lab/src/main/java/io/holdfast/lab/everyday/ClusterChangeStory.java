@@ -86,6 +86,7 @@ public final class ClusterChangeStory {
                 if (pairs) {
                     story.playPairs(progress);
                 }
+                Cluster.step(progress, "a cluster is retired", _ -> story.retire());
             });
         }
     }
@@ -175,6 +176,27 @@ public final class ClusterChangeStory {
         site.type("vm stop --force web --wait");
         site.type("vm delete --disks web");
         return "it holds the first " + boot.highest() + " writes";
+    }
+
+    private String retire() {
+        Path iso = site.folder().resolve("tools.iso");
+        Shell.run("sh", "-c", "{ head -c 300K /dev/urandom; head -c 2M /dev/zero; } > " + iso);
+        site.type("image upload " + iso + " --datastore third");
+        Map<String, Object> vm =
+                new HashMap<>(Map.of("name", "last", "cluster", "gen2", "cpuCores", 1, "memoryBytes", 64L << 20));
+        vm.put("disks", List.of(Map.of("datastore", "third", "sizeBytes", 1 << 20)));
+        vm.put("hardware", Map.of("disc", Map.of("datastore", "third", "volume", "tools.iso")));
+        site.client().post("/vms", vm);
+
+        site.type("cluster retire gen2 --to default --dry-run");
+        site.type("cluster retire gen2 --to default");
+
+        site.type("vm start last --wait");
+        Path copy = site.folder().resolve("copy.iso");
+        site.type("volume download tools.iso " + copy);
+        Shell.run("cmp", iso.toString(), copy.toString());
+        LabException.require(site.client().get("/clusters").path("items").size() == 1, "gen2 is still there");
+        return "its VM starts in the other one, with the same ISO";
     }
 
     private String judge(String cluster, int leastBoots) {

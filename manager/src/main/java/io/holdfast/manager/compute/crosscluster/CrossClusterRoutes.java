@@ -48,9 +48,7 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                 Objects.requireNonNullElse(context.queryParam("datastore"), ""),
                 Boolean.TRUE.equals(Page.flag(context, "discardMemory")),
                 Boolean.TRUE.equals(Page.flag(context, "withPartners")),
-                Stream.ofNullable(context.queryParam("networks"))
-                        .flatMap(all -> Stream.of(all.split(",")))
-                        .toList());
+                networks(context));
         State target = preflight.target(order).state();
         State source = found.loop().state();
         Preflight.Verdict verdict = preflight.judge(source, order);
@@ -70,6 +68,12 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                         .blockers(verdict.blockers().stream()
                                 .map(each -> Words.of(each).text())
                                 .toList()));
+    }
+
+    static List<String> networks(Context context) {
+        return Stream.ofNullable(context.queryParam("networks"))
+                .flatMap(all -> Stream.of(all.split(",")))
+                .toList();
     }
 
     private void begin(Context context) {
@@ -161,7 +165,7 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
         return read(found.loop(), found.thing().name(), vms, cluster, datastore, discardsMemory, pairs);
     }
 
-    private Order read(
+    Order read(
             ClusterLoop from,
             String name,
             List<VmId> vms,

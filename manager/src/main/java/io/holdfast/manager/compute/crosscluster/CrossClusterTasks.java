@@ -7,6 +7,7 @@ import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.commit.Commits;
 import io.holdfast.manager.frame.engine.ClusterLoop;
@@ -30,12 +31,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the tasks that take VMs and templates to other clusters, a few at a time. The hand-over is the only step that
- * lasts, so any leader sees from the subject's cluster how far a task is.
+ * Drives the tasks that take VMs, templates and images to other clusters, a few at a time. The hand-over is the only
+ * step that lasts, so any leader sees from the subject's cluster how far a task is.
  */
 final class CrossClusterTasks implements Follower {
     /** Each copy loads both storages and this manager's network. */
-    private static final int AT_ONCE = 2;
+    static final int AT_ONCE = 2;
 
     private static final int MOST_ATTEMPTS = 3;
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(20);
@@ -100,7 +101,7 @@ final class CrossClusterTasks implements Follower {
         Order order = Order.of(task);
         ClusterLoop source = frame.tasks().loop(task);
         ClusterLoop target = preflight.target(order);
-        for (int number = 1; !hasSubject(target.state(), task); number++) {
+        for (int number = 1; !hasArrived(source.state(), target.state(), task); number++) {
             if (!hasSubject(source.state(), task)
                     || !source.state().vms().keySet().containsAll(order.vms())) {
                 return task.gone();
@@ -137,7 +138,13 @@ final class CrossClusterTasks implements Follower {
         String id = task.subject().id();
         return task.subject().type().equals("vm")
                 ? state.vms().containsKey(new VmId(id))
-                : TemplatePlan.find(state, id) != null;
+                : TemplatePlan.find(state, id) != null || TemplateAttempt.findImage(state, task) != null;
+    }
+
+    private static boolean hasArrived(State source, State target, Task task) {
+        return TemplateAttempt.findImage(source, task) instanceof Volume image
+                ? ImagePlan.hasCopy(target, image)
+                : hasSubject(target, task);
     }
 
     /** Returns why the attempt has failed; null: the target has the subject. */

@@ -5,6 +5,7 @@ import io.holdfast.core.crosscluster.Departure;
 import io.holdfast.core.crosscluster.DiskCopy;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.SnapshotId;
@@ -55,6 +56,7 @@ final class DiskTransfer implements AutoCloseable {
         ReceiveDiskStates.Builder asked = ReceiveDiskStates.newBuilder()
                 .setDatastore(AgentCommands.datastore(datastore))
                 .setFile(volume.file())
+                .setRaw(volume.format() == DiskFormat.RAW)
                 .setSizeBytes(volume.sizeBytes());
         receiver = new PieceSession(
                 sessions,

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 /**
  * What a person has asked for. It is kept in the references of the task.
  *
- * @param vms the subject of the task, and then those that are tied to it; empty: the subject is a template
+ * @param vms the subject of the task, and then those that are tied to it; empty: the subject is no VM
  * @param datastore its id; empty: the one with the most free space
  * @param networks the target's network for each of the source's that has another name there
  */
@@ -22,7 +22,10 @@ record Order(List<VmId> vms, ClusterId target, String datastore, boolean discard
     private static final String PARTNER = "+";
 
     static Order of(Task task) {
-        List<String> said = task.references();
+        return of(task, task.references());
+    }
+
+    static Order of(Task task, List<String> said) {
         List<VmId> vms = new ArrayList<>();
         if (task.subject().type().equals("vm")) {
             vms.add(new VmId(task.subject().id()));
@@ -36,6 +39,10 @@ record Order(List<VmId> vms, ClusterId target, String datastore, boolean discard
             }
         }
         return new Order(vms, new ClusterId(said.get(0)), said.get(1), Boolean.parseBoolean(said.get(2)), networks);
+    }
+
+    Order forVms(List<VmId> some) {
+        return new Order(some, target, datastore, discardsMemory, networks);
     }
 
     Object[] references() {

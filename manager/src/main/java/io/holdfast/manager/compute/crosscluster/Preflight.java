@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the migration of a VM to another cluster, and finds what would refuse it. It changes nothing. */
@@ -69,6 +70,11 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
 
     /** May wait for a host. */
     Verdict judge(State source, Order order) {
+        return judge(source, order, target(order).state());
+    }
+
+    /** @param foreseen the target once it has the ISOs that are yet to be copied */
+    Verdict judge(State source, Order order, State foreseen) {
         State target = target(order).state();
         List<Shipment> shipments = ship(source, order);
         List<Destination> destinations = shipments.stream()
@@ -81,7 +87,7 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
             Vm vm = shipments.get(at).vm();
             found.addAll(RequestPreview.departureBlockers(source, vm, order.discardsMemory(), order.vms()));
             List<Rejected> lacking = RequestPreview.arrivalBlockers(target, shipments.get(at), destinations.get(at));
-            found.addAll(lacking);
+            found.addAll(RequestPreview.arrivalBlockers(foreseen, shipments.get(at), destinations.get(at)));
             canBeTried &= lacking.isEmpty() && !vm.sharesDisks() && !vm.onStandby();
         }
         List<ProblemException> blockers =
@@ -175,16 +181,28 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
         }
     }
 
-    @Nullable
-    Datastore chooseDatastore(State target, Order order, List<Destination> destinations) {
+    /** For what has no folder. */
+    Datastore requireDatastore(State target, Order order) {
+        if (chooseDatastore(target, order, List.of()) instanceof Datastore datastore) {
+            return datastore;
+        }
+        throw CrossClusterText.NO_DATASTORE.refusal(target.cluster().name());
+    }
+
+    private @Nullable Datastore chooseDatastore(State target, Order order, List<Destination> destinations) {
         if (!order.datastore().isEmpty()) {
             return target.datastores().get(new DatastoreId(order.datastore()));
         }
+        return findMostFree(
+                target,
+                each -> destinations.stream().allMatch(its -> folders().allows(target, its.folder(), each.id())));
+    }
+
+    static @Nullable Datastore findMostFree(State target, Predicate<Datastore> fits) {
         // A VM in the folder of one host would lose its failover.
         return target.datastores().values().stream()
-                .filter(each -> !each.evacuating()
-                        && !(each.location() instanceof Datastore.Location.Iscsi)
-                        && destinations.stream().allMatch(its -> folders().allows(target, its.folder(), each.id())))
+                .filter(each ->
+                        !each.evacuating() && !(each.location() instanceof Datastore.Location.Iscsi) && fits.test(each))
                 .filter(each -> !each.onOneHost() || target.hosts().size() == 1)
                 .max(Comparator.comparingLong(
                         each -> DatastoreSpace.spare(DatastoreSpace.of(target.health(), each.id()))))

@@ -4,6 +4,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.crosscluster.DiskCopy;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.frame.commit.Commits;
 import io.holdfast.manager.frame.engine.Answer;
 import io.holdfast.manager.frame.engine.Submission;
@@ -22,7 +23,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One try to take a template to another cluster. It can be deployed in its own cluster until the hand-over. */
+/**
+ * One try to take a template to another cluster, or to copy an image there. A template can be deployed in its own
+ * cluster until the hand-over.
+ */
 final class TemplateAttempt extends CopyAttempt {
     private final List<DiskTransfer> transfers = new CopyOnWriteArrayList<>();
 
@@ -39,33 +43,55 @@ final class TemplateAttempt extends CopyAttempt {
 
     @Override
     void run() throws InterruptedException {
+        if (findImage(source.state(), task) instanceof Volume image) {
+            List<DiskCopy> planned =
+                    patiently(() -> reachable(List.of(ImagePlan.of(preflight, source.state(), image, order, id))));
+            DiskCopy whole = copy(planned, CrossClusterText.COPYING_IMAGE).getFirst();
+            Commits.store(target, task.actor(), "FinishVolume", List.of(ImagePlan.finish(image, whole)));
+            return;
+        }
         TemplatePlan plan = patiently(this::plan);
-        Commits.store(target, task.actor(), "AddVolume", Preflight.addVolumes(plan.copies()));
-        wholeBytes = plan.copies().stream()
-                .mapToLong(copy -> copy.original().sizeBytes())
-                .sum();
-        progress = Progress.running(CrossClusterText.COPYING_TEMPLATE.of());
-        for (DiskCopy copy : plan.copies()) {
+        TemplatePlan whole = plan.with(copy(plan.copies(), CrossClusterText.COPYING_TEMPLATE));
+        progress = Progress.running(CrossClusterText.HANDING_OVER.of());
+        Answer _ = patiently(() -> handOver(whole));
+    }
+
+    /** Null: the task's subject is no plain image of this cluster. */
+    static @Nullable Volume findImage(State state, Task task) {
+        return state.volumes().values().stream()
+                .filter(volume -> volume.shownId().equals(task.subject().id()) && ImagePlan.isImage(state, volume))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private List<DiskCopy> copy(List<DiskCopy> copies, CrossClusterText step) throws InterruptedException {
+        Commits.store(target, task.actor(), "AddVolume", Preflight.addVolumes(copies));
+        wholeBytes =
+                copies.stream().mapToLong(copy -> copy.original().sizeBytes()).sum();
+        progress = Progress.running(step.of());
+        for (DiskCopy copy : copies) {
             volumes.works().awaitKey(copy.copy());
             transfers.add(new DiskTransfer(frame.sessions(), target.state(), copy, this));
             transfers.getLast().sendRest(source.state());
             doneBytes += copy.original().sizeBytes();
         }
-        progress = Progress.running(CrossClusterText.HANDING_OVER.of());
-        TemplatePlan whole = plan.with(transfers.stream()
+        return transfers.stream()
                 .map(each -> Objects.requireNonNull(each.whole()))
-                .toList());
-        Answer _ = patiently(() -> handOver(whole));
+                .toList();
     }
 
     private TemplatePlan plan() {
         TemplatePlan plan =
                 TemplatePlan.of(preflight, source.state(), task.subject().id(), order, id);
-        for (DiskCopy copy : plan.copies()) {
+        return plan.with(reachable(plan.copies()));
+    }
+
+    private List<DiskCopy> reachable(List<DiskCopy> copies) {
+        for (DiskCopy copy : copies) {
             requireHost(source.state(), copy.original().datastore());
             requireHost(target.state(), copy.copy().datastore());
         }
-        return plan;
+        return copies;
     }
 
     private void requireHost(State state, DatastoreId where) {

@@ -48,9 +48,7 @@ record TemplatePlan(String image, Order order, String attempt, List<DiskCopy> co
     static TemplatePlan of(Preflight preflight, State source, String image, Order order, String attempt) {
         ClusterLoop loop = preflight.target(order);
         State target = loop.state();
-        if (!(preflight.chooseDatastore(target, order, List.of()) instanceof Datastore datastore)) {
-            throw CrossClusterText.NO_DATASTORE.refusal(target.cluster().name());
-        }
+        Datastore datastore = preflight.requireDatastore(target, order);
         List<DiskCopy> copies = originals(source, image).stream()
                 .map(original -> planCopy(target, original, datastore, attempt))
                 .toList();

@@ -28,6 +28,7 @@ public enum TaskKind implements Bundled {
     HOST_SHUTDOWN(Scope.CLUSTER, null),
     CLUSTER_SHUTDOWN(Scope.CLUSTER, null),
     CLUSTER_START(Scope.CLUSTER, null),
+    RETIREMENT(Scope.GLOBAL, "POST /clusters/{cluster}/actions/retire"),
     SWITCH_ROLLOUT(Scope.CLUSTER, null),
     HOST_NETWORKS(Scope.CLUSTER, "PUT /clusters/{cluster}/host-networks"),
     DRILL(Scope.CLUSTER, null),

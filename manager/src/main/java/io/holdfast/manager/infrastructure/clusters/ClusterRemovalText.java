@@ -7,6 +7,8 @@ enum ClusterRemovalText implements Catalogue {
     CLUSTER_NOT_EMPTY,
     CLUSTER_IS_LAST,
     LEFT_BOTH,
+    LEFT_NEXT,
+    LEFT_TITLE,
     LEFT_MORE,
     LEFT_VMS,
     LEFT_VOLUMES,

@@ -66,8 +66,7 @@ public final class HostRoutes {
     private final StoryView story;
     private final PowerControl power;
     private final PowerMonitor monitor;
-    private final AgentLink link;
-    private final ArbiterPlacer placer;
+    private final HostRemoval removal;
     private final Ledger ledger;
     private final Tasks tasks;
 
@@ -91,8 +90,7 @@ public final class HostRoutes {
         this.story = views.story();
         this.power = power;
         this.monitor = monitor;
-        this.link = link;
-        this.placer = placer;
+        removal = new HostRemoval(tasks, placer, monitor, link);
     }
 
     /** Its operations. */
@@ -264,21 +262,9 @@ public final class HostRoutes {
                 found.loop(),
                 WriteRequest.of(
                         "RemoveHost",
-                        state -> {
-                            refuseWhileQualified(found.thing());
-                            if (placer.placedOn(id)) {
-                                throw ProblemException.of(
-                                        ProblemText.ARBITER_HERE, found.thing().name());
-                            }
-                            if (openFailover(state, id) != null) {
-                                throw ProblemException.of(
-                                        ProblemText.HOST_BUSY, found.thing().name());
-                            }
-                            return List.of(new Request.RemoveHost(id));
-                        },
+                        state -> List.of(removal.request(state, found.thing())),
                         state -> new Answer(204, "")));
-        monitor.forget(id);
-        link.drop(id.value());
+        removal.forget(id);
     }
 
     private void refuseWhileQualified(Host host) {
@@ -380,7 +366,7 @@ public final class HostRoutes {
                         }));
     }
 
-    private static @Nullable Failover openFailover(State state, HostId id) {
+    static @Nullable Failover openFailover(State state, HostId id) {
         return state.failovers().values().stream()
                 .filter(failover -> failover.open() && failover.hosts().contains(id))
                 .findFirst()

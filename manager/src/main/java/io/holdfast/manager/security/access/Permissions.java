@@ -166,6 +166,8 @@ public final class Permissions {
             viewer            GET    /clusters/{cluster}                             cluster
             administrator     PATCH  /clusters/{cluster}                             cluster  two-if
             administrator     DELETE /clusters/{cluster}                                      two
+            viewer            GET    /clusters/{cluster}/retirement
+            administrator     POST   /clusters/{cluster}/actions/retire                       two
             administrator     POST   /clusters/{cluster}/actions/release-brake       cluster  two
             viewer            GET    /clusters/{cluster}/cpu                         cluster
             administrator     POST   /clusters/{cluster}/actions/raise-cpu           cluster  one

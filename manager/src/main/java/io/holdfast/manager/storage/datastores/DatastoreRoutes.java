@@ -480,7 +480,8 @@ public final class DatastoreRoutes {
                         state -> new Answer(204, "")));
     }
 
-    private static List<Request> removed(State state, DatastoreId id) {
+    /** Takes it from its hosts, and then from the inventory. */
+    public static List<Request> removed(State state, DatastoreId id) {
         List<Request> result = new ArrayList<>();
         state.hosts().values().stream()
                 .filter(host -> host.datastores().contains(id))

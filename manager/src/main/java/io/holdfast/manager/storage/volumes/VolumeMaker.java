@@ -468,7 +468,7 @@ public final class VolumeMaker {
         }
     }
 
-    private static boolean isDisc(Volume volume) {
+    public static boolean isDisc(Volume volume) {
         return (volume.image() || volume.source() instanceof Volume.Source.Relocation)
                 && volume.format() == DiskFormat.RAW
                 && !volume.encrypted();
