@@ -54,8 +54,8 @@ public final class Main {
               Writes to a real manager beside 150 unfinished requests, 600 unread event streams and 20 bodies of 50 MB.
               Exit code 1 when a write takes over a second.
             ./holdfast bench estate
-              Times a scrape and the report of a real manager with 2,000 and with 20,000 played VMs. Exit code 1 when one takes
-              twelve times as long, or more.
+              Takes the processor time of a scrape and of the report, in a real manager with 2,000 and with 20,000 played VMs.
+              Exit code 1 when one takes twelve times as long, or more.
             ./holdfast bench balance
             The balancer beside CP-SAT on 20 instances. Exit code 1 when it ends over 5 % higher, or needs over half the moves.
 

@@ -3,6 +3,7 @@ package io.holdfast.bench.live;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * {@code ./holdfast bench estate}: whether a scrape and the report grow no faster than the number of VMs, and delay no
@@ -22,6 +25,10 @@ public final class EstateBenchmark {
     private static final int MOST_GROWTH = 12;
     private static final int WARM_UPS = 10;
     private static final int SAMPLES = 11;
+
+    /** The kernel counts processor time in steps of 10 ms. */
+    private static final Duration SHORTEST_SAMPLE = Duration.ofMillis(500);
+
     private static final List<String> PATHS = List.of("/metrics", "/report");
 
     private static final int FAILOVERS = 3;
@@ -31,7 +38,7 @@ public final class EstateBenchmark {
     /**
      * Medians, in milliseconds.
      *
-     * @param reads of each path
+     * @param reads the manager's processor time for each path
      * @param failover from a host's last report to the last start of its VMs
      * @param busyFailover the same while each path is asked for without a pause
      */
@@ -46,15 +53,16 @@ public final class EstateBenchmark {
         Path home = Path.of(System.getProperty("holdfast.home", ".")).toAbsolutePath();
         Path directory = home.resolve("bench/target/estate-" + System.currentTimeMillis());
         try {
-            List<Double> few = measure(home, directory, HOSTS / FACTOR, 1).reads();
-            Times large = measure(home, directory, HOSTS, FAILOVERS);
+            List<Double> few =
+                    measure(home, directory, HOSTS / FACTOR, SAMPLES, 1).reads();
+            Times large = measure(home, directory, HOSTS, SAMPLES, FAILOVERS);
             List<Double> many = large.reads();
             boolean met = true;
             for (int at = 0; at < PATHS.size(); at++) {
                 double growth = many.get(at) / few.get(at);
                 System.out.printf(
                         Locale.ROOT,
-                        "GET %-8s %,d VMs: %.0f ms; %,d VMs: %.0f ms; %.1f times (target: under %d)%n",
+                        "GET %-8s %,d VMs: %.0f ms of processor; %,d VMs: %.0f ms; %.1f times (target: under %d)%n",
                         PATHS.get(at),
                         HOSTS / FACTOR * VMS_EACH,
                         few.get(at),
@@ -78,7 +86,7 @@ public final class EstateBenchmark {
     }
 
     /** @param failovers so many are timed alone, and as many beside the reads */
-    static Times measure(Path home, Path directory, int hosts, int failovers) throws IOException {
+    static Times measure(Path home, Path directory, int hosts, int samples, int failovers) throws IOException {
         Files.createDirectories(directory);
         Times times;
         try (ManagerUnderLoad manager = new ManagerUnderLoad(home, directory, false);
@@ -87,8 +95,9 @@ public final class EstateBenchmark {
             // Each failover would wait 30 s for writes in flight, and any delay would hide in that wait.
             fleet.build(hosts, VMS_EACH, false);
             String lastVm = "host" + (hosts - 1) + "-vm" + (VMS_EACH - 1);
-            List<Double> reads =
-                    PATHS.stream().map(path -> measure(manager, path, lastVm)).toList();
+            List<Double> reads = PATHS.stream()
+                    .map(path -> measure(manager, path, lastVm, samples))
+                    .toList();
             long[] quiet = new long[failovers];
             long[] busy = new long[failovers];
             for (int trial = 0; trial < failovers; trial++) {
@@ -129,18 +138,32 @@ public final class EstateBenchmark {
         return Arrays.stream(values).sorted().toArray()[values.length / 2];
     }
 
-    /** A request that is shed is sent again, and only the one that is served counts. */
-    private static double measure(ManagerUnderLoad manager, String path, String lastVm) {
-        long[] nanos = new long[WARM_UPS + SAMPLES];
-        for (int number = 0; number < nanos.length; number++) {
-            int at = number;
-            PlayedFleet.await(path + " is served with the last VM", () -> {
-                long begun = System.nanoTime();
-                Optional<String> answer = manager.readText(path);
-                nanos[at] = System.nanoTime() - begun;
-                return answer.filter(text -> text.contains('"' + lastVm + '"')).isPresent();
-            });
-        }
-        return median(Arrays.copyOfRange(nanos, WARM_UPS, nanos.length)) / 1e6;
+    private static double measure(ManagerUnderLoad manager, String path, String lastVm, int samples) {
+        Runnable read = () -> PlayedFleet.await(
+                path + " is served with the last VM",
+                () -> manager.readText(path)
+                        .filter(text -> text.contains('"' + lastVm + '"'))
+                        .isPresent());
+        IntStream.range(0, WARM_UPS).forEach(_ -> read.run());
+        return median(LongStream.generate(() -> sampleCpuNanos(manager, read))
+                        .limit(samples)
+                        .toArray())
+                / 1e6;
+    }
+
+    /** The hosts' reports cost processor time too, so what an equally long rest takes is subtracted. */
+    private static long sampleCpuNanos(ManagerUnderLoad manager, Runnable read) {
+        long begun = System.nanoTime();
+        long before = manager.cpuNanos();
+        int reads = 0;
+        do {
+            read.run();
+            reads++;
+        } while (System.nanoTime() - begun < SHORTEST_SAMPLE.toNanos());
+        long after = manager.cpuNanos();
+        long ended = System.nanoTime();
+        PlayedFleet.await("the rest is over", () -> System.nanoTime() - ended >= ended - begun);
+        double resting = (manager.cpuNanos() - after) / (double) (System.nanoTime() - ended);
+        return Math.round((after - before - resting * (ended - begun)) / reads);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LiveBenchmarkTest {
     @Test
     void aScrapeAndTheReportOfPlayedVmsAreTimed(@TempDir Path estate) throws Exception {
-        EstateBenchmark.Times times = EstateBenchmark.measure(Path.of(".."), estate.resolve("run"), 6, 1);
+        EstateBenchmark.Times times = EstateBenchmark.measure(Path.of(".."), estate.resolve("run"), 6, 3, 1);
         assertThat(times.reads()).hasSize(2).allMatch(millis -> millis > 0);
         assertThat(times.failover()).isPositive();
         assertThat(times.busyFailover()).isPositive();
