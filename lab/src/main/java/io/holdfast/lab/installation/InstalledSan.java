@@ -29,7 +29,7 @@ public final class InstalledSan {
             List.of("linux-image-cloud-amd64", "apparmor", "lvm2", "multipath-tools", "open-iscsi");
 
     private static final String VM = "counter";
-    private static final String WWID_ON_PAGE = "3600a098038304437415d4b6a59684a52";
+    public static final String WWID_ON_PAGE = "3600a098038304437415d4b6a59684a52";
     /** As tgt names the first LUN of its second target. */
     public static final String WWID = "360000000000000000e00000000020001";
 

@@ -24,7 +24,7 @@ public final class LioArray implements AutoCloseable {
     private static final List<Network> NETWORKS = List.of(Network.STORAGE, Network.BUSINESS);
     private static final String PORT = "lio";
 
-    /** Leases and LVM's metadata lie before this sector, and their writes are never held. */
+    /** Leases and LVM's metadata lie before this sector, and their writes are never held. Neither are flushes. */
     private static final int FIRST_HELD_SECTOR = 65_536;
 
     private final int address;
@@ -46,6 +46,11 @@ public final class LioArray implements AutoCloseable {
         vm = SmallVm.inUserMode(programs, 0, arguments);
     }
 
+    /** Downloads and unpacks its kernel, once. The lab itself has no network for that. */
+    public static void fetchPackages(Programs programs) {
+        SmallVm.fetchUserMode(programs);
+    }
+
     /** Its two addresses. */
     public List<String> portals() {
         return NETWORKS.stream().map(network -> network.address(address)).toList();
@@ -61,8 +66,8 @@ public final class LioArray implements AutoCloseable {
                 export DM_DISABLE_UDEV=1
                 size=$(blockdev --getsz /dev/ubda)
                 dmsetup create quick --table "0 $size linear /dev/ubda 0"
-                printf '0 %1$d linear /dev/ubda 0\\n%1$d %%d delay /dev/ubda %1$d 0 /dev/ubda %1$d %2$d\\n' \\
-                    $((size - %1$d)) | dmsetup create slow
+                printf '0 %1$d linear /dev/ubda 0\\n%1$d %%d delay /dev/ubda %1$d 0 /dev/ubda %1$d %2$d %%s\\n' \\
+                    $((size - %1$d)) '/dev/ubda %1$d 0' | dmsetup create slow
                 way() { echo "round-robin 0 1 1 /dev/mapper/$1 1"; }
                 dmsetup create lun --table "0 $size multipath 2 queue_mode bio 0 2 1 $(way quick) $(way slow)"
                 disk=/sys/kernel/config/target/core/iblock_0/lun
@@ -84,6 +89,12 @@ public final class LioArray implements AutoCloseable {
                 done
                 echo 1 >$group/enable
                 """.formatted(FIRST_HELD_SECTOR, HOLD_MILLIS, TARGET, SERIAL, String.join(" ", portals())));
+    }
+
+    /** Whether this host holds the LUN's reservation. */
+    public boolean isReservedBy(String host) {
+        return vm.run("cat /sys/kernel/config/target/core/iblock_0/lun/pr/res_holder")
+                .contains(":" + host + ",");
     }
 
     /** For a second, it holds each write that it takes. Later ones overtake them. */

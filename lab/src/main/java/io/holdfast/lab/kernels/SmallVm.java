@@ -71,7 +71,8 @@ public final class SmallVm implements AutoCloseable {
     }
 
     /**
-     * Boots User-Mode Linux on that processor core. It runs guests many times faster, but has no chipset, and one disk at most.
+     * Boots User-Mode Linux on that processor core. It runs guests many times faster, but has no chipset, and one disk
+     * at most.
      */
     public static SmallVm inUserMode(Programs programs, int core, List<String> arguments) {
         List<String> all = new ArrayList<>(arguments);

@@ -15,9 +15,9 @@ import io.holdfast.lab.installation.InstalledSan;
 import io.holdfast.lab.installation.LoopDisks;
 import io.holdfast.lab.installation.ManualPage;
 import io.holdfast.lab.installation.Typist;
+import io.holdfast.lab.kernels.LioArray;
 import io.holdfast.lab.kernels.NfsServer;
 import io.holdfast.lab.machines.Fabric;
-import io.holdfast.lab.machines.StorageServer;
 import io.holdfast.lab.managers.ManagerNode;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.LabPaths;
@@ -53,6 +53,11 @@ public final class ReferenceCluster {
 
     private static final Path SMALL_PAGE = Path.of("docs/guides/small-clusters.md");
     private static final int WITNESS = 4;
+
+    /** As on the page about SANs. */
+    private static final int ARRAY_ADDRESS = 2;
+
+    private static final long ARRAY_BYTES = 4L << 30;
 
     /**
      * What Debian's installer and the guides add to Holdfast's dependencies, and the kernel of {@link DebianServer}.
@@ -151,7 +156,9 @@ public final class ReferenceCluster {
             Cluster.step(progress, "Holdfast's packages, and " + debian(variant), _ -> {
                 Parallel.run(
                         List.of(() -> InstallationMedia.makePackages(programs), () -> makeDebian(programs, variant)));
-                if (setup == Setup.NFS) {
+                if (setup == Setup.SAN) {
+                    LioArray.fetchPackages(programs);
+                } else if (setup == Setup.NFS) {
                     NfsServer.fetchPackages(programs);
                     Shell.patiently(List.of(
                             "bash",
@@ -204,7 +211,9 @@ public final class ReferenceCluster {
                 number, (variant.minimal() ? "" : base.resolve("ready") + ":") + base.resolve("clean"), paths, fabric);
     }
 
-    /** Returns when the cluster has its datastore, and no VM. The VM of the NFS server ends with the calling thread. */
+    /**
+     * Returns when the cluster has its datastore, and no VM. The VM of a storage server ends with the calling thread.
+     */
     void build(Terminal terminal) {
         terminal.line("The set-up " + setup.word() + " differs from real servers in this:");
         setup.differences().forEach(line -> terminal.line("  " + line));
@@ -390,14 +399,13 @@ public final class ReferenceCluster {
 
     private void addSan(Progress progress) {
         Cluster.step(progress, "array", _ -> {
-            StorageServer array = new StorageServer(paths, fabric, 0);
-            array.start();
-            InstalledSan.serve(array, paths.san().resolve("array.img"));
+            new LioArray(programs, fabric, ARRAY_ADDRESS, paths.san().resolve("array.img"), ARRAY_BYTES).start();
             return "one LUN behind two portals";
         });
         ManualPage.read(
                         programs.home().resolve(InstalledSan.PAGE),
-                        page -> InstalledSan.named(page).replace("```sh server2 server3", "```sh server1 server2"))
+                        page -> page.replace(InstalledSan.WWID_ON_PAGE, LioArray.WWID)
+                                .replace("```sh server2 server3", "```sh server1 server2"))
                 .forEach(block -> type(progress, block));
         first().type("holdfast vm delete db1");
     }

@@ -78,7 +78,7 @@ public enum Setup {
             all.add("A module lets that kernel reset its own connections, as Debian's kernels for servers can.");
         }
         if (this == SAN) {
-            all.add("The array is tgt, and its second path uses the business network.");
+            all.add("The array is Linux' target LIO, and its second path uses the business network.");
         }
         return all;
     }

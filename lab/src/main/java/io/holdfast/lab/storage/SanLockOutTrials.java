@@ -18,7 +18,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * the array stands between a hung host's guest and its successor.
  */
 record SanLockOutTrials(SanTrials san, ManagerClient api) {
-    static final List<String> CASES = List.of("san-reserved-path", "san-locked-out", "san-power-and-bmc", "san-held-write");
+    static final List<String> CASES =
+            List.of("san-reserved-path", "san-locked-out", "san-power-and-bmc", "san-held-write");
+
+    /** Their host must not hold the reservation, so that only a reset of the LUN ends its writes. */
+    static final List<String> WITH_RESET = List.of("san-locked-out", "san-held-write");
 
     /** Shorter than the lease's expiry. With the default, the expiry would be the proof. */
     static final int PATIENCE_MILLIS = 3000;
@@ -53,7 +57,7 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
         return new StorageTrials.Result(millis.get(), "until the start is commanded; it has waited for the held write");
     }
 
-    /** So no restart waits for writes in flight. The two hosts take turns, and only one has held the reservation. */
+    /** So no restart waits for writes in flight. */
     private void requireDrained() {
         String story = api.get("/failovers/latest").toString();
         require(story.contains("preempted and aborted"), "the array has not ended the host's writes: " + story);

@@ -147,7 +147,9 @@ public final class SanTrials implements AutoCloseable {
     }
 
     private String wwid(int target, int number) {
-        return onLio(target, number) ? LioArray.WWID : String.format(Locale.ROOT, "360000000000000000e0000000%03x%04x", target, number);
+        return onLio(target, number)
+                ? LioArray.WWID
+                : String.format(Locale.ROOT, "360000000000000000e0000000%03x%04x", target, number);
     }
 
     /** These hosts keep nothing over a power cut. */
@@ -262,6 +264,9 @@ public final class SanTrials implements AutoCloseable {
             lockOut.awaitReady();
         }
         cluster.liftHolds();
+        if (SanLockOutTrials.WITH_RESET.contains(name)) {
+            leaveHolder(lio.orElseThrow());
+        }
         CountingGuest guest = guest();
         SanHost host = host();
         StorageTrials.Result result = switch (name) {
@@ -279,6 +284,16 @@ public final class SanTrials implements AutoCloseable {
         };
         falls += guest.falls();
         return result;
+    }
+
+    /** Migrates the guest to the host that does not hold the reservation. */
+    private void leaveHolder(LioArray array) {
+        until(() -> hosts.stream().anyMatch(one -> array.isReservedBy(one.name())), "no host holds the reservation");
+        SanHost other = hosts.get(array.isReservedBy(hosts.getFirst().name()) ? 1 : 0);
+        if (!host().equals(other)) {
+            api.post("/vms/" + VM + "/actions/move", Map.of("host", other.name()));
+            until(() -> runs() && host().equals(other), "the guest does not migrate");
+        }
     }
 
     public SmallCluster small() {

@@ -75,8 +75,8 @@ public final class IscsiLeaseArea implements LeaseArea {
             MemorySegment vector = call.allocate(IOVEC_BYTES, 8);
             vector.set(ValueLayout.ADDRESS, 0, buffer);
             vector.set(ValueLayout.JAVA_LONG, 8, length);
-            MemorySegment task = (MemorySegment)
-                    LibIscsi.READ.invokeExact(session.context(), lun, block, length, blockBytes, 0, 0, 0, 0, 0, vector, 1);
+            MemorySegment task = (MemorySegment) LibIscsi.READ.invokeExact(
+                    session.context(), lun, block, length, blockBytes, 0, 0, 0, 0, 0, vector, 1);
             finish(task, "read " + length + " bytes at " + offset);
         } catch (IOException e) {
             throw e;

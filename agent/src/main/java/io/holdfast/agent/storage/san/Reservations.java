@@ -91,7 +91,8 @@ public final class Reservations {
                 .orElseThrow(() -> new IOException("the host is no peer of this one"))
                 .getLeaseSlot();
         boolean drained = ScsiNexus.use(
-                wwid, paths -> new Reservation(paths).lockOut(holder.slot(), victim, request.getGeneration(), peerSlots()));
+                wwid,
+                paths -> new Reservation(paths).lockOut(holder.slot(), victim, request.getGeneration(), peerSlots()));
         if (!drained) {
             // The core adds the datastore's own bound.
             Tools.pause(1_000_000L * holder.welcome().get().getLease().getInFlightMillis());

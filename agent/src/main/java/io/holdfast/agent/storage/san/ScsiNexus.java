@@ -127,7 +127,8 @@ record ScsiNexus(ScsiDevice device, Path disk) implements Nexus {
     @Override
     public boolean tellsOfAborts() throws IOException {
         ByteBuffer command = ByteBuffer.allocate(10).put(MODE_SENSE_10).put(2, CONTROL_PAGE);
-        ByteBuffer answer = ByteBuffer.wrap(device.fetch(command.putShort(7, MODE_BYTES).array(), MODE_BYTES));
+        ByteBuffer answer =
+                ByteBuffer.wrap(device.fetch(command.putShort(7, MODE_BYTES).array(), MODE_BYTES));
         int page = MODE_HEADER_BYTES + answer.getChar(6);
         return page + 5 < MODE_BYTES
                 && (answer.get(page) & 0x3f) == CONTROL_PAGE
@@ -136,7 +137,8 @@ record ScsiNexus(ScsiDevice device, Path disk) implements Nexus {
 
     @Override
     public void reset() throws IOException {
-        IscsiLogin.of(disk.resolve("device").toRealPath(), Path.of("/sys/class")).resetUnit();
+        IscsiLogin.of(disk.resolve("device").toRealPath(), Path.of("/sys/class"))
+                .resetUnit();
     }
 
     @Override
