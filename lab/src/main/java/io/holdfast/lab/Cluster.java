@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 public final class Cluster {
 
     public static final String CLUSTER = "default";
-    private static final String DATASTORE = "san";
+    public static final String DATASTORE = "san";
     private static final String BUSINESS = "business";
     private static final long VM_MEMORY_BYTES = 96L << 20;
     private static final long CONNECT_LIMIT_MILLIS = 120_000;

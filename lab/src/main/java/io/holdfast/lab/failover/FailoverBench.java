@@ -70,6 +70,8 @@ public final class FailoverBench {
         RACK(Fault.POWER_LOSS),
         /** Host and BMC lose their power, where a PDU feeds the host. */
         OUTLETS(Fault.POWER_LOSS),
+        /** The host is switched off while a switch keeps the last writes of its guests. */
+        LATE_WRITE(Fault.POWER_CUT),
         /** SIGKILL to the agent of a healthy host. */
         AGENT_KILLED(Fault.AGENT_KILL);
 
@@ -181,12 +183,14 @@ public final class FailoverBench {
             lab.client().post("/clusters/" + Cluster.CLUSTER + "/actions/release-brake", Map.of());
         }
         int boot = host.boot();
-        TrialResult result = new Trial(lab, cluster, line -> {})
-                .run(hosts.stream().map(each -> call(one.fault, each)).toList(), () -> {}, () -> {
-                    if (one.fault == Fault.HANG) {
-                        staySilentAfterReset(lab, host);
-                    }
-                });
+        TrialResult result = one == Case.LATE_WRITE
+                ? new LateLunWrites(lab, cluster).run(host)
+                : new Trial(lab, cluster, line -> {})
+                        .run(hosts.stream().map(each -> call(one.fault, each)).toList(), () -> {}, () -> {
+                            if (one.fault == Fault.HANG) {
+                                staySilentAfterReset(lab, host);
+                            }
+                        });
         note(session, one, host, result);
         String power = fences ? "; " + awaitEndOfFence(lab, host, boot) : "";
         if (one != Case.AGENT_KILLED) {

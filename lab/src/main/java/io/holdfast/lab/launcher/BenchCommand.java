@@ -84,7 +84,7 @@ final class BenchCommand implements Callable<Integer> {
                 names = "--cases",
                 split = ",",
                 description =
-                        "which cases (default: all). On iscsi: bmc, hang, hang-power-off, hang-no-sign, lease-only, rack, agent-killed; outlets only by name, and alone. On ceph: lease-only or lock-out, rack. On nfs: lease-only")
+                        "which cases (default: all). On iscsi: bmc, hang, hang-power-off, hang-no-sign, lease-only, rack, agent-killed; late-write only by name; outlets only by name, and alone. On ceph: lease-only or lock-out, rack. On nfs: lease-only")
         List<String> cases = List.of();
 
         @Option(names = "--storage", description = "iscsi (default), ceph or nfs")
@@ -111,7 +111,7 @@ final class BenchCommand implements Callable<Integer> {
                     nfs ? List.of(FailoverBench.Case.LEASE_ONLY) : FailoverBench.Case.on(options);
             List<FailoverBench.Case> chosen = cases.isEmpty()
                     ? possible.stream()
-                            .filter(one -> one != FailoverBench.Case.OUTLETS)
+                            .filter(one -> one != FailoverBench.Case.OUTLETS && one != FailoverBench.Case.LATE_WRITE)
                             .filter(one -> one != FailoverBench.Case.RACK || options.hosts() > 2)
                             .toList()
                     : cases.stream().map(FailoverBench.Case::named).toList();

@@ -22,6 +22,9 @@ public final class StalledSwitch {
     /** The receivers need a moment to act on the frames, and their answers need a port to go to. */
     private static final long DELIVERY_MILLIS = 3_000;
 
+    /** How each record of a guest's journal begins. */
+    private static final String RECORD = "HFJ1";
+
     private final Network network;
     private final String bridge;
     private final String in;
@@ -65,8 +68,15 @@ public final class StalledSwitch {
         Fabric.batch(List.of("link set " + network.port(machine) + " master " + bridge));
     }
 
-    /** Whether the frames that it has passed on held this text. */
-    public boolean hasDelivered(String text) {
+    /** Releases them all. @throws LabException none has held a write of a guest */
+    public static void releaseWrites(List<StalledSwitch> switches) {
+        switches.forEach(StalledSwitch::release);
+        LabException.require(
+                switches.stream().anyMatch(stalled -> stalled.hasDelivered(RECORD)),
+                "the switch has held no write of a guest, so this trial shows nothing");
+    }
+
+    private boolean hasDelivered(String text) {
         try {
             return Files.readString(delivered, StandardCharsets.ISO_8859_1).contains(text);
         } catch (IOException e) {
@@ -75,7 +85,7 @@ public final class StalledSwitch {
     }
 
     /** Passes everything on, and goes away. */
-    public void release() {
+    private void release() {
         ProcessTable.signal(relay.pid(), "CONT");
         Waiting.pause(DELIVERY_MILLIS);
         LabException.require(relay.isAlive(), "socat has ended, and the frames of " + bridge + " with it");

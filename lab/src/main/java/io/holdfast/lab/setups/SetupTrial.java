@@ -29,9 +29,6 @@ final class SetupTrial {
     /** After 200 ms without an acknowledgement TCP sends nothing new, so the stall begins just before a write. */
     private static final long STALL_LEAD_MILLIS = 130;
 
-    /** How each record of a guest's journal begins. */
-    private static final String RECORD = "HFJ1";
-
     /** The guest begins a write in this time. */
     private static final long STALL_MILLIS = 1_000;
 
@@ -182,10 +179,7 @@ final class SetupTrial {
                 () -> !guests.timeline(victim).bootsAfter(off).isEmpty()
                         || (waitMillis > 0 && SetupGuests.now() - off > waitMillis - WITHIN_BOUND_MILLIS),
                 "the guest does not restart");
-        switches.forEach(StalledSwitch::release);
-        LabException.require(
-                switches.stream().anyMatch(stalled -> stalled.hasDelivered(RECORD)),
-                "the switch has held no write of the guest, so this trial shows nothing");
+        StalledSwitch.releaseWrites(switches);
     }
 
     private long lastWriteMillis() {
