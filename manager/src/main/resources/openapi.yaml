@@ -7896,7 +7896,6 @@ components:
               unit: {type: integer, minimum: 0, maximum: 255, description: The number of a disk on its controller}
               scsi: {type: boolean, description: 'The disk is on virtio-scsi, although its bus is an emulated one'}
         biosUuid: {type: string, description: 'The SMBIOS UUID of the VM that this one is imported from. No other VM may have it. Default: its id'}
-        schedule: {$ref: '#/components/schemas/PowerSchedule'}
         snapshotPlan: {$ref: '#/components/schemas/SnapshotPlan'}
         policy: {type: object, additionalProperties: {type: string}, description: 'Its own rows of the policy table, as `actions` of its policy. Needs a role on the cluster'}
         diskIds: {type: array, items: {type: string}, description: 'For `disks`, in their order. Guests see them as serial numbers. Default: `disk0`, `disk1` and so on'}

@@ -286,7 +286,6 @@ class NothingIsLostTest extends BackupRoutesRig {
 
         Map<String, List<Object>> made = fields(vm("imported"));
         Map<String, String> noteOf = new TreeMap<>(Map.of("hardware.machineVersion", "machineVersion 7.2"));
-        // The schedule only because the original is here.
         List.of("replica", "hardware.disc", "hardware.devices.drivers", "schedule")
                 .forEach(path -> noteOf.put(path, "behind-" + NAMED_BY.get(path)));
         List.of("kernel", "initrd", "commandLine").forEach(part -> noteOf.put("boot." + part, "own-kernel"));
@@ -308,10 +307,9 @@ class NothingIsLostTest extends BackupRoutesRig {
         guard();
         send(200, "PATCH", "/vms/web", "{'schedule': {'start': '07:00', 'timeZone': 'Asia/Shanghai'}}");
         send(200, "PUT", "/vms/web/snapshot-plan", "{'everyMinutes': 60, 'keep': 2}");
-        JsonNode schedule = manager.get("/vms/web").body().path("schedule");
         Vm before = vm("web");
         assertThat(manager.get("/vms/web/ova").body().findValuesAsText("code"))
-                .containsExactly("behind-firewall", "behind-addresses");
+                .containsExactlyInAnyOrder("behind-schedule", "behind-firewall", "behind-addresses");
         byte[] ova = exported("web", "");
         assertThat(read(ova).path("notes").findValuesAsText("code"))
                 .contains("appliance-taken-uuid", "behind-schedule");
@@ -319,10 +317,11 @@ class NothingIsLostTest extends BackupRoutesRig {
 
         JsonNode read = read(ova);
         assertThat(read.path("notes").findValuesAsText("code"))
-                .containsExactly("behind-firewall", "behind-addresses", "appliance-new-tpm");
+                .containsExactlyInAnyOrder(
+                        "behind-schedule", "behind-firewall", "behind-addresses", "appliance-new-tpm");
         JsonNode made = importAs("web", read);
         assertThat(made.path("biosUuid").asText()).isEqualTo(before.id().value());
-        assertThat(made.path("schedule")).isEqualTo(schedule);
+        assertThat(vm("web").schedule()).isNull();
         assertThat(vm("web").nics()).isEqualTo(before.nics());
         assertThat(text("/vms/web/snapshot-plan")).contains("\"everyMinutes\":60", "\"keep\":2");
         assertThat(read(exported("web", "")).toString()).contains(before.id().value() + " is in use");

@@ -58,7 +58,7 @@ public enum Derivation {
                 null,
                 from.of(DROP, DROP, KEEP, KEEP, DROP, KEEP).tags(),
                 from.of(DROP, DROP, KEEP, KEEP, DROP, KEEP).notes(),
-                from.of(DROP, DROP, DROP, DROP, DROP, KEEP).schedule(),
+                from.of(DROP, DROP, DROP, DROP, DROP, DROP).schedule(),
                 from.of(DROP, DROP, DROP, DROP, DROP, DROP).shutdown(),
                 from.of(KEEP, KEEP, KEEP, KEEP, KEEP, KEEP).slots(),
                 from.of(DROP, DROP, KEEP, KEEP, DROP, KEEP).contact(),

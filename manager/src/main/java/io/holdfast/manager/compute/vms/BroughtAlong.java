@@ -12,7 +12,6 @@ import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.frame.view.Fields;
 import io.holdfast.manager.frame.view.PolicyFields;
-import io.holdfast.manager.frame.view.VmSettings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -27,8 +26,7 @@ final class BroughtAlong {
 
     /** @param all the clusters in which no other VM may have its BIOS UUID */
     static Vm apply(Fields fields, Vm vm, State state, Collection<State> all) {
-        Vm result = vm.withBiosUuid(biosUuid(fields, vm.id(), all))
-                .withSchedule(VmSettings.schedule(fields.object("schedule"), vm.schedule()));
+        Vm result = vm.withBiosUuid(biosUuid(fields, vm.id(), all));
         if (!(fields.object("policy") instanceof Fields actions)) {
             return result;
         }

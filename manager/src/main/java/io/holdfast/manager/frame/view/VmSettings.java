@@ -73,7 +73,7 @@ public final class VmSettings {
     }
 
     /** A schedule without a time is none. */
-    public static @Nullable PowerSchedule schedule(@Nullable Fields fields, @Nullable PowerSchedule present) {
+    private static @Nullable PowerSchedule schedule(@Nullable Fields fields, @Nullable PowerSchedule present) {
         if (fields == null) {
             return present;
         }

@@ -1,9 +1,7 @@
 package io.holdfast.manager.interchange.appliances;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.api.Api;
 import io.holdfast.core.inventory.NetworkAddress;
-import io.holdfast.manager.compute.vmdefinition.Belonging;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
 import io.holdfast.protocol.disk.FileKind;
 import io.holdfast.protocol.disk.Vmdk;
@@ -358,10 +356,6 @@ final class Machine {
             settings.biosUuid(uuid);
         } else {
             note(ApplianceText.TAKEN_UUID, uuid);
-            // As after a restore: it would start beside its original.
-            if (((ObjectNode) settings.json()).remove("schedule") != null) {
-                note(Belonging.SCHEDULE.lackedBy(name));
-            }
         }
     }
 

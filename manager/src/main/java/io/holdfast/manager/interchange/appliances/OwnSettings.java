@@ -43,7 +43,7 @@ final class OwnSettings {
      * Anybody can write such a section. So it names nothing of this cluster, such as a VM to copy or a host's device.
      */
     private static final Set<String> FIELDS = Stream.concat(
-                    Stream.of("name", "folder", "slots", "diskIds", "schedule", "snapshotPlan", "policy"),
+                    Stream.of("name", "folder", "slots", "diskIds", "snapshotPlan", "policy"),
                     VmDefinition.exportedSettingNames().stream())
             .collect(Collectors.toUnmodifiableSet());
 
@@ -141,7 +141,9 @@ final class OwnSettings {
     /** No default, so a new kind must be decided. */
     private static boolean staysBehind(Belonging kind) {
         return switch (kind) {
-            case TAGS, NOTES, SCHEDULE, SNAPSHOT_PLAN, POLICY_ROWS -> false;
+            case TAGS, NOTES, SNAPSHOT_PLAN, POLICY_ROWS -> false;
+            // It would start the VM while the original may still run elsewhere.
+            case SCHEDULE -> true;
             // It can hold passwords.
             case SEED, CUSTOMIZATION -> true;
             // Parts of a switch, whose rules for all VMs stand between them. No unsigned file may change that.
