@@ -18,7 +18,7 @@ options:
       - Default is the variable C(HOLDFAST_CA_FILE), or else the authorities of this machine.
     type: path
   cluster:
-    description: Needed where a name exists in several clusters, or to make something outside C(default) or the only cluster.
+    description: Needed where a name exists in several clusters, or to make something outside the default cluster.
     type: str
   timeout_seconds:
     description: How long to wait for a start, a shutdown, a copy or the moves of a maintenance.

@@ -29,8 +29,8 @@ class HelpTest {
 
     @ParameterizedTest
     @CsvSource({
-        "vMotion, At most two live migrations",
-        "迁移, At most two live migrations",
+        "vMotion, one live migration at a time",
+        "迁移, one live migration at a time",
         "affinity, Rules are strict",
         "亲和, Rules are strict",
         "快照, holdfast snapshot create",

@@ -261,7 +261,8 @@ final class TwinTransfers {
 
         @Override
         public void onNext(Carried piece) {
-            received.merge(key, piece.getData(), ByteString::concat);
+            // As a real link does: the sender uses its array again.
+            received.merge(key, ByteString.copyFrom(piece.getData().asReadOnlyByteBuffer()), ByteString::concat);
         }
 
         @Override

@@ -56,7 +56,7 @@ record NewDefaults(Session session) {
         add(
                 lines,
                 "upgrade.encrypted",
-                vms.stream().filter(vm -> vm.json().hasNonNull("encryption")).map(Api.Vm::name));
+                vms.stream().filter(Api.Vm::hasEncryption).map(Api.Vm::name));
         add(
                 lines,
                 "upgrade.builtCeph",
@@ -74,8 +74,9 @@ record NewDefaults(Session session) {
                 .read(ApiClient.path("clusters", cluster.name(), "switches"), Api.ListSwitchesAnswer::new)
                 .items()
                 .stream()
-                .filter(each ->
-                        each.definition().json().findValuesAsText("action").contains("deny"))
+                .filter(each -> each.definition().portGroups().stream()
+                        .flatMap(group -> group.firewall().stream())
+                        .anyMatch(rule -> rule.action().equals("deny")))
                 .map(each -> cluster.name() + "/" + each.name());
     }
 

@@ -169,7 +169,7 @@ final class VmDetails {
                     View.value(disk.address()));
         }
         disks.print(session.terminal(), "");
-        if (vm.json().path("copyRests").asBoolean()) {
+        if (vm.copyRests()) {
             session.terminal().line(session.words().of("vm.copyRests", vm.name()));
         }
         vm.lentDisks()

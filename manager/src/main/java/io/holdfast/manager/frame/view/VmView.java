@@ -102,7 +102,7 @@ public final class VmView {
         ObjectNode json = (ObjectNode) result.json();
         VmSettings.put(json, vm);
         if ((placement == null || !placement.live()) && isStillCopied(state, vm)) {
-            json.put("copyRests", true);
+            result.copyRests(true);
         }
         result.displayName(vm.title())
                 .folder(References.folder(folders.get(), state, vm.folder()))
