@@ -24,6 +24,9 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
     /** Their host must not hold the reservation, so that only a reset of the LUN ends its writes. */
     static final List<String> WITH_RESET = List.of("san-locked-out", "san-held-write");
 
+    /** The default wait. */
+    private static final int IN_FLIGHT_MILLIS = 30_000;
+
     /** Shorter than the lease's expiry. With the default, the expiry would be the proof. */
     static final int PATIENCE_MILLIS = 3000;
 
@@ -39,7 +42,7 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
     StorageTrials.Result powerCut(CountingGuest guest, SanHost host) {
         AtomicLong millis = new AtomicLong();
         guest.longestPause(() -> millis.set(lockOut(host, host::close)));
-        requireDrained();
+        requireDrained(millis.get());
         return new StorageTrials.Result(millis.get(), "until the start is commanded; proof locked-out");
     }
 
@@ -57,8 +60,9 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
         return new StorageTrials.Result(millis.get(), "until the start is commanded; it has waited for the held write");
     }
 
-    /** So no restart waits for writes in flight. */
-    private void requireDrained() {
+    /** The array has ended the host's writes, and so the restart has not waited for them. */
+    private void requireDrained(long millis) {
+        require(millis < IN_FLIGHT_MILLIS, "the restart has waited for writes in flight");
         String story = api.get("/failovers/latest").toString();
         require(story.contains("preempted and aborted"), "the array has not ended the host's writes: " + story);
     }
@@ -73,7 +77,7 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
                 host.pull(Network.MANAGEMENT);
                 host.run("kill -STOP $(pidof java)");
             }));
-            requireDrained();
+            requireDrained(millis.get());
             int last = guest.count();
             require(last > before, "the guest has not outlived its keeper");
             requireRefused(host, qemu);

@@ -135,11 +135,10 @@ public final class SanTrials implements AutoCloseable {
 
     private JsonNode post(String name, int target, int number) {
         String wwid = wwid(target, number);
-        // LIO gets its reservations by the trial, as by default.
-        Map<String, ?> lun = onLio(target, number)
-                ? Map.of("wwid", wwid)
-                : Map.of("wwid", wwid, "reservations", false, "thin", number != 2);
-        return api.addDatastore(name, "san", lun);
+        // LIO has the defaults: reservations by the trial, and the usual wait for writes in flight.
+        return onLio(target, number)
+                ? api.post("/datastores", Map.of("name", name, "san", Map.of("wwid", wwid)))
+                : api.addDatastore(name, "san", Map.of("wwid", wwid, "reservations", false, "thin", number != 2));
     }
 
     private boolean onLio(int target, int number) {
