@@ -55,8 +55,9 @@ OPTIONS: Json = {
 
 
 def work(task: Task) -> Json:
-    task.manager.cluster = task.options["cluster"] or task.manager.get("/default-cluster")["name"]
-    rules = path("clusters", task.manager.cluster, "rules")
+    cluster: str = task.options["cluster"] or task.manager.get("/default-cluster")["name"]
+    task.manager.cluster = cluster
+    rules = path("clusters", cluster, "rules")
     where = rules + path(task.options["name"])
     # From the list: a mistyped cluster must not pass for a rule that has gone.
     rule = next((each for each in task.manager.get(rules)["items"] if each["name"] == task.options["name"]), None)
