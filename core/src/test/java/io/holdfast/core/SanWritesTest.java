@@ -61,6 +61,22 @@ class SanWritesTest {
     }
 
     @Test
+    void aNewLeaderDoesNotWaitForARunWhoseEndItSees() {
+        host.powerOff();
+        world.restartManager();
+        assertThat(millisFromProofToNextRun()).isLessThan(1500);
+    }
+
+    @Test
+    void aNewLeaderWaitsForARunThatHasEndedBeforeItsTime() {
+        world.arrayDrains = false;
+        host.powerOff();
+        world.until(90_000, () -> !world.state.placements().get(vm).live());
+        world.restartManager();
+        assertThat(millisFromProofToNextRun()).isGreaterThanOrEqualTo(BOUND);
+    }
+
+    @Test
     void aHostWhoseLeaseHasExpiredIsToo() {
         host.bmcDead = true;
         host.powerOff();

@@ -184,7 +184,7 @@ public final class Core {
         if (!turn.leading) {
             return;
         }
-        WritesInFlight.resume(turn); // Before the reports, which may name a run to wake.
+        WritesInFlight.takeOver(turn); // Before the reports, which may name a run to wake.
         HomeHolds.resume(turn);
         Suspicions.restoreHolds(turn);
         Degradations.restore(turn);

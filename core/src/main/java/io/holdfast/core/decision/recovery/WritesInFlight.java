@@ -34,6 +34,9 @@ public final class WritesInFlight {
     /** Before the key of a volume whose former writer would pass a lock-out. */
     private static final String UNSTOPPABLE = "/unstoppable/";
 
+    /** Before the key of a volume whose only writer was known when this leader took over. */
+    private static final String KNOWN = "/known/";
+
     /** After a key, before the name of one of several writers that it waits for. No name has this character. */
     static final char BY = '\0';
 
@@ -63,8 +66,31 @@ public final class WritesInFlight {
 
     /**
      * A new leader does not know by its own clock when runs have ended, nor which disks a deleted VM had. So the wait
-     * begins anew for whole datastores.
+     * begins anew for whole datastores. It spares the disks on a reserved SAN that one run has to itself: that run was
+     * placed after the wait for its former writers, and this leader will see its end.
      */
+    public static void takeOver(StepDraft turn) {
+        resume(turn);
+        for (Placement run : turn.placements().values()) {
+            if (!run.live()
+                    || run.source() != null
+                    || turn.moves().containsKey(run.vm())
+                    || turn.recoveries.containsKey(run.vm())
+                    || !(turn.vms().get(run.vm()) instanceof Vm vm)) {
+                continue;
+            }
+            for (Disk disk : vm.disks()) {
+                if (turn.datastores().get(disk.datastore()) instanceof Datastore san
+                        && san.reserved()
+                        && !disk.readOnly()
+                        && !disk.shared()) {
+                    begin(turn, san, KNOWN + key(san, disk));
+                }
+            }
+        }
+    }
+
+    /** Begins the wait for whole datastores, and spares no disk. */
     public static void resume(StepDraft turn) {
         turn.datastores()
                 .values()
@@ -183,6 +209,13 @@ public final class WritesInFlight {
                 && !FileLockOut.needless(turn, datastore.id());
     }
 
+    /** The wait for the whole datastore lasts, and is not the one of the take-over that has spared this disk. */
+    private static boolean hasUnknownWriter(StepDraft turn, Datastore datastore, Disk disk) {
+        String whole = datastore.id().value();
+        return lasts(turn, whole)
+                && !Objects.equals(turn.inFlightUntil.get(whole), turn.inFlightUntil.get(KNOWN + key(datastore, disk)));
+    }
+
     private static boolean onAnyDisk(StepDraft turn, VmId id, BiPredicate<Vm, Disk> matters) {
         if (!(turn.vms().get(id) instanceof Vm vm)) {
             return false;
@@ -191,7 +224,7 @@ public final class WritesInFlight {
             Datastore datastore = turn.datastores().get(disk.datastore());
             if (datastore != null
                     && !disk.readOnly()
-                    && (lasts(turn, datastore.id().value()) || lasts(turn, key(datastore, disk)))
+                    && (hasUnknownWriter(turn, datastore, disk) || lasts(turn, key(datastore, disk)))
                     && matters.test(vm, disk)
                     && !FileLockOut.needless(turn, datastore.id())) {
                 return true;
