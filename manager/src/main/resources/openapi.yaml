@@ -6977,7 +6977,7 @@ components:
         survivesMillis: {type: integer, description: The pause of the storage that the leases outlast without a manager}
         survivesAnyPause: {type: boolean, description: "Every host has a lease with two legs, so guests wait for this datastore for any length of time"}
         inFlightMillis: {type: integer, description: How long the storage may hold the writes of an ended guest}
-        restartWaitMillis: {type: integer, description: "How long the restart of an ordinary VM waits after its proof: `inFlightMillis`, or 0 where every host has the storage refuse the former writer"}
+        restartWaitMillis: {type: integer, description: "How long the restart of an ordinary VM waits after the proof against its host: `inFlightMillis`, or 0 where every host has the storage refuse the former writer"}
     Chap:
       type: [object, 'null']
       description: The login at an iSCSI target; null for none

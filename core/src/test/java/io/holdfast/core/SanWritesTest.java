@@ -6,16 +6,20 @@ import io.holdfast.core.decision.readiness.ReadinessCheck;
 import io.holdfast.core.decision.readiness.WhatIf;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.RestartPriority;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.isolation.Proof;
 import io.holdfast.core.isolation.ProofAttempt;
+import io.holdfast.core.readiness.Finding;
 import io.holdfast.core.readiness.ManagerFacts;
 import io.holdfast.core.readiness.Outage;
 import io.holdfast.core.readiness.Protection;
+import io.holdfast.core.volumes.LateWrites;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -140,6 +144,32 @@ class SanWritesTest {
         world.at(2).powerOff();
         assertThat(millisFromProofToNextRun()).isGreaterThanOrEqualTo(BOUND);
         assertThat(world.at(2).lockedOut).isTrue();
+    }
+
+    private long predictedMillis(int... failing) {
+        List<HostId> hosts = IntStream.of(failing).mapToObj(World::host).toList();
+        var facts = new ManagerFacts("test", new ManagerFacts.Pair(true, true), Set.of(), null, null, null, Map.of());
+        return new WhatIf(world.state, world.now(), facts)
+                .play(new Outage(hosts, Outage.Plane.POWER, "", false, false)).vms().stream()
+                        .filter(each -> each.to() != null)
+                        .mapToLong(each -> each.downMillis())
+                        .min()
+                        .orElseThrow();
+    }
+
+    @Test
+    void checkAndPreviewLeaveTheWaitOutOnlyWhereEveryHostCanEndTheWrites() {
+        world.at(1).lateWrites = LateWrites.ENDED;
+        world.at(2).lateWrites = LateWrites.ENDED;
+        world.run(2 * BOUND);
+        assertThat(Told.findings(world)).contains(Finding.WRITES_NOT_ENDED);
+        assertThat(predictedMillis(1)).isGreaterThan(BOUND);
+
+        world.at(3).lateWrites = LateWrites.ENDED;
+        world.run(1000);
+        assertThat(Told.findings(world)).contains(Finding.WRITES_ENDED);
+        assertThat(predictedMillis(1)).isLessThan(BOUND);
+        assertThat(predictedMillis(1, 2)).as("two at once").isGreaterThan(BOUND);
     }
 
     @Test

@@ -9,5 +9,7 @@ public enum LateWrites {
     /** A start on this host has the storage refuse it. The host has seen that work. */
     REFUSED,
     /** There is none: the directory lies on a file system of this host. */
-    NONE
+    NONE,
+    /** When this host locks another one out of a SAN, it can have the array end it. */
+    ENDED
 }

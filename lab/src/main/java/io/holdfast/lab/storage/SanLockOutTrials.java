@@ -37,6 +37,9 @@ record SanLockOutTrials(SanTrials san, ManagerClient api) {
                         .findValuesAsText("canBeLockedOut")
                         .equals(List.of("true", "true")),
                 "not every host can be locked out");
+        san.until(
+                () -> api.get("/datastores/san1").path("restartWaitMillis").asInt(-1) == 0,
+                "not every host has found that it can reset the LUN");
     }
 
     StorageTrials.Result powerCut(CountingGuest guest, SanHost host) {

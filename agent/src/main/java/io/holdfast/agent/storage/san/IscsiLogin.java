@@ -40,12 +40,10 @@ record IscsiLogin(Iscsi target, int lun, String initiator) {
         return new IscsiLogin(target, Integer.parseInt(lun.group(1)), text(session, "initiatorname"));
     }
 
-    /** By a session of its own: the kernel would stop all I/O of the path until the array has answered. */
-    void resetUnit() throws IOException {
-        try (IscsiSession session = new IscsiSession(target, lun, initiator, RESET_SECONDS)) {
-            session.connect();
-            session.resetUnit();
-        }
+    IscsiSession open() throws IOException {
+        IscsiSession session = new IscsiSession(target, lun, initiator, RESET_SECONDS);
+        session.connect();
+        return session;
     }
 
     /** The kernel shows a value that was never set as "(null)". */

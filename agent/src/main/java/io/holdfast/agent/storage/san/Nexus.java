@@ -66,6 +66,9 @@ interface Nexus {
     /** Whether a host learns of a command that another host has aborted. Else it waits for its time-out. */
     boolean tellsOfAborts() throws IOException;
 
+    /** Does all that a {@link #reset} needs, except the reset itself. */
+    void prepareReset() throws IOException;
+
     /** Returns when the array has ended all commands of this LUN, whoever has sent them. Registrations stay. */
     void reset() throws IOException;
 

@@ -96,18 +96,30 @@ record Reservation(List<? extends Nexus> paths) {
                     throw new IOException("another host is locked out too");
                 }
             }
-            Nexus telling = Nexus.any(paths, path -> {
-                if (!path.tellsOfAborts()) {
-                    throw new IOException("the array does not tell hosts of their aborted commands");
-                }
-                return path;
-            });
-            telling.reset();
+            Nexus.any(paths, Reservation::requireHarmlessReset).reset();
             return keys().equals(before);
         } catch (IOException e) {
             LOG.info("the writes of lease slot {} are awaited: {}", victim, e.getMessage());
             return false;
         }
+    }
+
+    /** Tries all that a reset needs, and sends none. @throws IOException a lock-out could send none */
+    void tryReset() throws IOException {
+        Nexus.any(paths, path -> {
+            requireHarmlessReset(path).prepareReset();
+            return true;
+        });
+        if (!knowsAbort()) {
+            throw new IOException("the array does not know preempt and abort");
+        }
+    }
+
+    private static Nexus requireHarmlessReset(Nexus path) throws IOException {
+        if (!path.tellsOfAborts()) {
+            throw new IOException("the array does not tell hosts of their aborted commands");
+        }
+        return path;
     }
 
     /**
@@ -132,7 +144,7 @@ record Reservation(List<? extends Nexus> paths) {
     }
 
     /**
-     * Whether the array knows preempt and abort. For a LUN without keys: the request then hits nobody, and an array
+     * Whether the array knows preempt and abort. No host has the keys of this request, so it hits nobody, and an array
      * that knows it answers with a conflict.
      */
     boolean knowsAbort() throws IOException {

@@ -3,6 +3,7 @@ package io.holdfast.agent.storage.san;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.Datastore;
+import io.holdfast.protocol.agent.LateWrites;
 import io.holdfast.protocol.agent.LeaseStatus;
 import io.holdfast.protocol.agent.LunStatus;
 import io.holdfast.protocol.agent.Peer;
@@ -11,6 +12,7 @@ import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.GroupClaim;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,10 +21,15 @@ import org.slf4j.LoggerFactory;
 public final class Reservations {
     private static final Logger LOG = LoggerFactory.getLogger(Reservations.class);
 
+    /** Each trial that passes is a login, which arrays write to their logs. */
+    private static final long PASSED_TRIAL_NANOS = TimeUnit.HOURS.toNanos(1);
+
     private final String wwid;
     private final LeaseHolder holder;
     private final Registration registration;
     private String problem = "";
+    private volatile boolean resets;
+    private long triedNanos;
 
     Reservations(Datastore datastore, Leases leases, Supplier<Welcome> welcome) {
         wwid = datastore.getSan().getWwid();
@@ -78,6 +85,27 @@ public final class Reservations {
             LOG.warn("reservation of LUN {}: {}", wwid, now);
         }
         problem = now;
+    }
+
+    /** Finds out whether a lock-out by this host could reset the LUN. One thread at a time calls it. */
+    void tryReset() throws IOException {
+        if (resets && System.nanoTime() - triedNanos < PASSED_TRIAL_NANOS) {
+            return;
+        }
+        triedNanos = System.nanoTime();
+        try {
+            resets = ScsiNexus.use(wwid, paths -> {
+                new Reservation(paths).tryReset();
+                return true;
+            });
+        } catch (IOException e) {
+            resets = false;
+            throw e;
+        }
+    }
+
+    LateWrites lateWrites() {
+        return resets ? LateWrites.LATE_WRITES_ENDED : LateWrites.LATE_WRITES_UNKNOWN;
     }
 
     /** Locks a host out, or tells which hosts could be. @throws IOException nothing is proven */

@@ -104,6 +104,9 @@ public record SanDriver(Datastore datastore, VolumeGroups groups) implements Sto
     public void addTo(LeaseStatus.Builder status) {
         status.setMetadataPercent(groups.metadataPercent(datastore.getDatastoreId()));
         status.setPathPauseMillis(groups.pathPauseMillis(datastore.getDatastoreId()));
+        if (registersPaths()) {
+            status.setLateWrites(groups.reservations(datastore).lateWrites());
+        }
     }
 
     @Override

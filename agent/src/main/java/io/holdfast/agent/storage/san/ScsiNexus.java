@@ -1,6 +1,7 @@
 package io.holdfast.agent.storage.san;
 
 import io.holdfast.agent.lease.FileLeaseArea;
+import io.holdfast.agent.storage.iscsi.IscsiSession;
 import io.holdfast.agent.system.MultipathDevice;
 import io.holdfast.agent.system.ScsiDevice;
 import java.io.IOException;
@@ -136,9 +137,21 @@ record ScsiNexus(ScsiDevice device, Path disk) implements Nexus {
     }
 
     @Override
+    public void prepareReset() throws IOException {
+        logIn().close();
+    }
+
+    /** By a session of its own: the kernel would stop all I/O of the path until the array has answered. */
+    @Override
     public void reset() throws IOException {
-        IscsiLogin.of(disk.resolve("device").toRealPath(), Path.of("/sys/class"))
-                .resetUnit();
+        try (IscsiSession session = logIn()) {
+            session.resetUnit();
+        }
+    }
+
+    private IscsiSession logIn() throws IOException {
+        return IscsiLogin.of(disk.resolve("device").toRealPath(), Path.of("/sys/class"))
+                .open();
     }
 
     @Override

@@ -26,6 +26,7 @@ public final class VolumeGroups {
     private static final Path SYS = Path.of("/sys");
     private static final long PATHS_NANOS = 2_000_000_000L;
     private static final long REGISTER_NANOS = 1_000_000_000L;
+    private static final long RESET_TRIAL_NANOS = 60_000_000_000L;
     static final long TIDY_NANOS = 10_000_000_000L;
     private static final long BUSY = Long.MAX_VALUE;
 
@@ -140,6 +141,7 @@ public final class VolumeGroups {
         every("tidy-" + id, TIDY_NANOS, of(datastore)::tidy);
         if (datastore.getSan().getReserved()) {
             every("register-" + id, REGISTER_NANOS, reservations(datastore)::tend);
+            every("reset-" + id, RESET_TRIAL_NANOS, reservations(datastore)::tryReset);
         }
     }
 

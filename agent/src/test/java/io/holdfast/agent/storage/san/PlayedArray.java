@@ -133,6 +133,11 @@ final class PlayedArray {
         }
 
         @Override
+        public void prepareReset() {
+            next();
+        }
+
+        @Override
         public void reset() throws IOException {
             next();
             resets++;

@@ -1,6 +1,7 @@
 package io.holdfast.agent.storage.san;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.holdfast.protocol.lease.LeaseAreaLayout;
@@ -113,6 +114,19 @@ class ReservationTest {
         assertThat(lockOut(1)).as("a repeated request").isFalse();
         assertThat(array.resets).isOne();
         staysOut();
+    }
+
+    @Test
+    void theTrialOfTheResetSendsNone() throws IOException {
+        Reservation lun = new Reservation(other.paths);
+        lun.tryReset();
+        array.aborts = false;
+        assertThatIOException().isThrownBy(lun::tryReset);
+        array.aborts = true;
+        array.tellsOfAborts = false;
+        assertThatIOException().isThrownBy(lun::tryReset);
+        assertThat(array.resets).isZero();
+        assertThat(victim.whole()).isTrue();
     }
 
     @Test

@@ -66,16 +66,22 @@ final class ClusterChecks {
         return result;
     }
 
+    private static Finding judgeLateWrites(StepDraft turn, Datastore datastore) {
+        if (datastore.location() instanceof Datastore.Location.SharedPath) {
+            return FileLockOut.everywhere(turn, datastore.id()) ? Finding.WRITES_REFUSED : Finding.WRITES_NOT_REFUSED;
+        }
+        if (datastore.reserved()) {
+            return FileLockOut.endedByArray(turn, datastore.id()) ? Finding.WRITES_ENDED : Finding.WRITES_NOT_ENDED;
+        }
+        return Finding.WRITES_IN_FLIGHT;
+    }
+
     /** What is assumed of the storage, and which guests outlast less than others. */
     private static List<Check> limits(StepDraft turn) {
         List<Check> lines = new ArrayList<>();
         for (Datastore each : turn.datastores().values()) {
             if (!each.blocklistsAtStart() && !each.onOneHost() && !FileLockOut.needless(turn, each.id())) {
-                Finding finding = FileLockOut.everywhere(turn, each.id())
-                        ? Finding.WRITES_REFUSED
-                        : each.location() instanceof Datastore.Location.SharedPath
-                                ? Finding.WRITES_NOT_REFUSED
-                                : Finding.WRITES_IN_FLIGHT;
+                Finding finding = judgeLateWrites(turn, each);
                 lines.add(line(Topic.LEASE, Mark.OK, finding, each.name(), each.inFlightMillis() + " ms"));
             }
         }

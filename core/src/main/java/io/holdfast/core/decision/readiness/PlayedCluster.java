@@ -9,6 +9,7 @@ import io.holdfast.core.Now;
 import io.holdfast.core.StepDraft;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.decision.recovery.FileLockOut;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.GuestHeartbeat;
 import io.holdfast.core.health.HostHealth;
@@ -55,12 +56,19 @@ final class PlayedCluster {
     private final Map<HostId, Qualification> measured = new HashMap<>();
     private final Map<VmId, Vm> vms;
 
+    /** The SANs whose arrays end the writes of a host, as long as it is the only one that is locked out. */
+    private final Set<DatastoreId> draining = new HashSet<>();
+
     private final ManagerFacts facts;
 
     /** Hosts that are silent now stay silent. */
     PlayedCluster(StepDraft turn, ManagerFacts facts) {
         this.facts = facts;
         vms = turn.vms();
+        turn.datastores().keySet().stream()
+                .filter(id -> FileLockOut.endedByArray(turn, id))
+                .forEach(draining::add);
+        turn.facts().values().forEach(host -> host.lockOuts().forEach(out -> draining.remove(out.datastore())));
         for (HostHealth health : turn.health.values()) {
             Report report = health.report();
             measured.put(health.host(), LeaseInForce.measured(turn, health.host()));
@@ -92,7 +100,9 @@ final class PlayedCluster {
     }
 
     void suffer(Outage outage) {
-
+        if (outage.hosts().size() > 1) {
+            draining.clear();
+        }
         hosts.forEach((id, host) -> {
             if (outage.hosts().contains(id)) {
                 host.suffer(outage);
@@ -215,7 +225,8 @@ final class PlayedCluster {
             case Command.LockOut lock -> {
                 DatastoreId datastore = lock.datastore().id();
                 boolean works = !facts.of(id).noLockOut().contains(datastore);
-                yield new Event.LockOutDone(now, id, datastore, lock.operation(), works, false, "");
+                yield new Event.LockOutDone(
+                        now, id, datastore, lock.operation(), works, draining.contains(datastore), "");
             }
             case Command.LetIn let ->
                 new Event.LetInDone(now, id, let.datastore().id(), let.operation(), true, "");

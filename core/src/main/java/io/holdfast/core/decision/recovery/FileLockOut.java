@@ -55,10 +55,16 @@ public final class FileLockOut {
         return allTell(turn, datastore, LateWrites.NONE);
     }
 
-    /** How long the restart of an ordinary VM on this datastore waits after its proof. */
+    /** Every host of this SAN can have its array end the writes of a host that it locks out. */
+    public static boolean endedByArray(StepDraft turn, DatastoreId datastore) {
+        return allTell(turn, datastore, LateWrites.ENDED);
+    }
+
+    /** How long the restart of an ordinary VM on this datastore waits after the proof against its host. */
     public static int restartWaitMillis(State state, Datastore datastore) {
         StepDraft turn = new StepDraft(state, new Now(1, 1));
-        return everywhere(turn, datastore.id()) || needless(turn, datastore.id()) ? 0 : datastore.inFlightMillis();
+        DatastoreId id = datastore.id();
+        return everywhere(turn, id) || needless(turn, id) || endedByArray(turn, id) ? 0 : datastore.inFlightMillis();
     }
 
     private static boolean allTell(StepDraft turn, DatastoreId datastore, LateWrites word) {

@@ -230,6 +230,7 @@ public final class AgentReports {
                     case LATE_WRITES_POSSIBLE -> LateWrites.POSSIBLE;
                     case LATE_WRITES_REFUSED -> LateWrites.REFUSED;
                     case LATE_WRITES_NONE -> LateWrites.NONE;
+                    case LATE_WRITES_ENDED -> LateWrites.ENDED;
                     case LATE_WRITES_UNKNOWN, UNRECOGNIZED -> LateWrites.UNKNOWN;
                 },
                 lease.getPathPauseMillis());
