@@ -62,7 +62,7 @@ public final class Metrics {
             addClusters(scrape, rights.among(frame.clusters().states()), alarms.get());
         }
         context.contentType(WRITER.getContentType());
-        WRITER.write(context.outputStream(), scrape.toSnapshots());
+        scrape.write(WRITER, context.outputStream());
     }
 
     private void addClusters(Scrape scrape, List<State> states, List<Api.Alarm> alarms) {
