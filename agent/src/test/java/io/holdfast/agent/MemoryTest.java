@@ -137,6 +137,34 @@ class MemoryTest {
         }
     }
 
+    /** Libvirt calls such a domain tainted, because the UUID is an argument of QEMU that it does not know. */
+    @Test
+    void biosUuidStaysWithSavedMemoryAndChangesNoRuleOfAppArmor() throws Exception {
+        String uuid = "0a1b2c3d-0000-4000-8000-00000000000f";
+        computer = vm -> vm.setBiosUuid(uuid);
+        one.done(boot(one));
+        countsBeyond(0);
+        String helper = " | /usr/lib/libvirt/virt-aa-helper --dryrun -c -u libvirt-$0 2>&1";
+        String rules = one.host().run("sh", "-c", "virsh dumpxml $0" + helper, VM);
+        assertThat(rules)
+                .contains(file("first"))
+                .isEqualTo(one.host().run("sh", "-c", "virsh dumpxml $0 | grep -v qemu:[ac]" + helper, VM));
+
+        for (boolean suspend : List.of(true, false)) {
+            String name = "uuid-" + suspend;
+            mark("0x61");
+            String cpu = runsOn.done(save(name, suspend)).getSavedCpu();
+            if (!suspend) {
+                powerOff();
+            }
+            Side next = runsOn == one ? two : one;
+            next.done(load(next, name, cpu, suspend));
+
+            assertThat(marked()).contains("0x61");
+            assertThat(monitor("info uuid")).contains(uuid);
+        }
+    }
+
     @Test
     void revertedWindowsGetsItsNewGenerationIdItsOwnClockAndItsGrownDisk() throws Exception {
         String before = "11111111-1111-4111-8111-111111111111";

@@ -104,6 +104,26 @@ class RunningVmTest {
     }
 
     @Test
+    void aHostWhoseOwnDiskTakesNoWritesIsNoTarget() {
+        List<String> others = Stream.of("host1", "host2", "host3")
+                .filter(host -> !host.equals(cluster.hostOf("web")))
+                .toList();
+        Callable<List<String>> fitting = () -> manager.get("/vms/web/move-targets")
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(target -> target.path("fits").asBoolean())
+                .map(target -> target.at("/host/name").asText())
+                .toList();
+        until(() -> fitting.call().containsAll(others));
+
+        cluster.host(others.getFirst()).hardware =
+                Report.newBuilder().setDiskReadOnly(true).build();
+
+        until(() -> fitting.call().equals(List.of(others.getLast())));
+    }
+
+    @Test
     void aFailoverTellsWhenTheGuestAnswered() {
         cluster.host(cluster.hostOf("web")).powerOff();
         until(() -> manager.get("/failovers")

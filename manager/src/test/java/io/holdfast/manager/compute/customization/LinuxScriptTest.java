@@ -13,6 +13,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script in a BusyBox system that has namespaces of its own, and has come up with its original's address. */
 class LinuxScriptTest {
@@ -23,8 +25,9 @@ class LinuxScriptTest {
             hostname original
             ip address add 192.0.2.1/24 dev eth0
             ip link set eth0 up
+            macs=52:54:00:00:00:07 address=192.0.2.7/25
             customize() {
-              sh /linux.sh vm-id "$1" example.com 52:54:00:00:00:07 192.0.2.7/25 192.0.2.126 '192.0.2.2 192.0.2.3' \\
+              sh /linux.sh vm-id "$1" example.com "$macs" "$address" 192.0.2.126 '192.0.2.2 192.0.2.3' \\
                 && echo "exit 0" || echo "exit $?"
             }
             """;
@@ -32,6 +35,7 @@ class LinuxScriptTest {
             set -e
             ip link add name eth0 address 52:54:00:00:00:07 type veth peer name switch0
             ip link set switch0 up
+            ip link add name eth1 address 52:54:00:00:00:08 type veth peer name switch1
             mount --bind /dev/null "$0/dev/null"
             exec chroot "$0" /bin/busybox sh -c "$1"
             """;
@@ -108,6 +112,32 @@ class LinuxScriptTest {
         assertThat(root.resolve("etc/machine-id")).content().matches("[0-9a-f]{32}\n");
         assertThat(root.resolve("var/lib/holdfast-customization/before-vm-id/etc/network/interfaces"))
                 .hasContent(before);
+    }
+
+    /** The programs of the network services are stand-ins, which do nothing. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ifupdown         | network/interfaces                                               | allow-hotplug eth1
+            netplan          | netplan/50-holdfast.yaml                                         | optional: true
+            systemd-networkd | systemd/network/00-holdfast-eth1.network                         | RequiredForOnline=no
+            NetworkManager   | systemd/system/NetworkManager-wait-online.service.d/holdfast.conf | nm-online -q
+            """)
+    void theBootWaitsForNoSecondAdapter(String service, String file, String line) throws Exception {
+        String said = run("service=" + service + """
+
+                mkdir -p /etc/network /etc/netplan /lib/udev /sbin
+                program() { printf '#!/bin/sh\\n%s\\n' "$2" >"/sbin/$1" && chmod +x "/sbin/$1"; }
+                program nmcli true
+                program systemctl "case \\"\\$*\\" in *is-enabled*$service*) ;; *is-enabled*) exit 1 ;; esac"
+                case $service in
+                  ifupdown) touch /lib/udev/ifupdown-hotplug /etc/network/interfaces ;;
+                  netplan) program netplan true ;;
+                esac
+                macs="$macs 52:54:00:00:00:08" address=
+                customize web7""");
+
+        assertThat(said).startsWith("exit 0");
+        assertThat(root.resolve("etc/" + file)).content().containsOnlyOnce(line);
     }
 
     @Test
