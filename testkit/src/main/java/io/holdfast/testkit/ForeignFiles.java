@@ -135,6 +135,39 @@ public final class ForeignFiles {
         Files.write(file, out.array());
     }
 
+    /**
+     * A differencing VHD with blocks of 512 KiB, of its parent's size.
+     *
+     * @param sectors what was written, by the numbers of the sectors
+     */
+    public static void vhdCheckpoint(Path file, Path parent, Map<Integer, byte[]> sectors) throws IOException {
+        byte[] former = Files.readAllBytes(parent);
+        byte[] parentFooter = Arrays.copyOfRange(former, former.length - 512, former.length);
+        ByteBuffer footer = ByteBuffer.wrap(parentFooter.clone());
+        footer.putLong(16, 512).putInt(60, 4).put(68, digest("MD5", latin(file.toString())));
+        int blocks = (int) Math.ceilDiv(footer.getLong(48), MIB / 2);
+        ByteBuffer out = ByteBuffer.allocate((6 + blocks * 1025) * 512);
+        out.put(footer.array()).put(latin("cxsparse")).putLong(-1).putLong(1536).putInt(1 << 16);
+        out.putInt(blocks).putInt(MIB / 2).putInt(0).put(parentFooter, 68, 16);
+        byte[] path = (".\\" + parent.getFileName()).getBytes(StandardCharsets.UTF_16LE);
+        out.position(512 + 576)
+                .put(latin("W2ru"))
+                .putInt(512)
+                .putInt(path.length)
+                .putInt(0)
+                .putLong(2048);
+        out.put(2048, path).put(out.limit() - 512, footer.array());
+        Arrays.fill(out.array(), 1536, 2048, (byte) -1);
+        sectors.forEach((sector, data) -> {
+            int block = 5 + sector / 1024 * 1025;
+            int bitsAt = 512 * block + sector % 1024 / 8;
+            out.putInt(1536 + 4 * (sector / 1024), block);
+            out.put(bitsAt, (byte) (out.get(bitsAt) | (0x80 >> (sector % 8))));
+            out.put(512 * (block + 1 + sector % 1024), data);
+        });
+        Files.write(file, out.array());
+    }
+
     private static void locator(ByteBuffer out, List<String> keysAndValues) {
         int begin = out.position();
         out.put(new byte[18]).putShort((short) (keysAndValues.size() / 2));

@@ -2,7 +2,7 @@ package io.holdfast.agent.transfer;
 
 import io.holdfast.agent.qemu.Image;
 import io.holdfast.protocol.disk.FileKind;
-import io.holdfast.protocol.disk.Vhdx;
+import io.holdfast.protocol.disk.HyperVDisk;
 import io.holdfast.protocol.disk.Vmdk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -39,7 +39,7 @@ final class DiskChain {
                     layers.add(all.part(begin, size));
                     begin += size;
                 }
-                top = ForeignDisk.kind(layers.getLast()) == FileKind.VHDX
+                top = ForeignDisk.kind(layers.getLast()).isOfHyperV()
                         ? writeCheckpoints(layers, merged)
                         : stack(file, layers);
             }
@@ -93,9 +93,9 @@ final class DiskChain {
 
     /** Writes Hyper-V's disk and its checkpoints as one raw disk. */
     private static Image writeCheckpoints(List<DiskFile> layers, Path raw) throws IOException {
-        List<Vhdx> chain = new ArrayList<>();
+        List<HyperVDisk> chain = new ArrayList<>();
         for (DiskFile layer : layers) {
-            Vhdx disk = Vhdx.of(layer::bytes);
+            HyperVDisk disk = HyperVDisk.of(layer::bytes, layer.size());
             if (disk.logPending()) {
                 throw new IOException("a file of this disk was not closed; shut the VM down, and export it again");
             }
@@ -106,8 +106,8 @@ final class DiskChain {
         }
         long size = chain.getLast().sizeBytes();
         try (ThinFile thin = new ThinFile(raw)) {
-            for (long offset = 0; offset < size; offset += Vhdx.STEP_BYTES) {
-                byte[] data = Vhdx.read(chain, offset, (int) Math.min(Vhdx.STEP_BYTES, size - offset));
+            for (long offset = 0; offset < size; offset += HyperVDisk.STEP_BYTES) {
+                byte[] data = HyperVDisk.read(chain, offset, (int) Math.min(HyperVDisk.STEP_BYTES, size - offset));
                 thin.seek(offset);
                 thin.append(ByteBuffer.wrap(data));
             }

@@ -253,6 +253,22 @@ class ForeignDiskTest {
         assertThatThrownBy(() -> merged("empty", "top")).hasMessageContaining("needs its parent");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"fixed", "dynamic"})
+    void checkpointsOfAVhdAreMergedToo(String kind) throws Exception {
+        byte[] seen = Arrays.copyOf(random(3 << 20), 6 << 20);
+        Files.write(folder.resolve("raw"), seen);
+        shell("qemu-img convert -f raw -O vpc -o force_size=on,subformat=" + kind + " raw web.vhd");
+        byte[] monday = Arrays.copyOf(random(600), 512);
+        byte[] tuesday = random(512);
+        ForeignFiles.vhdCheckpoint(folder.resolve("a"), folder.resolve("web.vhd"), Map.of(1, monday, 11003, monday));
+        ForeignFiles.vhdCheckpoint(folder.resolve("b"), folder.resolve("a"), Map.of(1, tuesday, 3090, tuesday));
+        ByteBuffer.wrap(seen).put(512, tuesday).put(3090 * 512, tuesday).put(11003 * 512, monday);
+
+        assertSame(merged("web.vhd", "a", "b"), seen);
+        assertThatThrownBy(() -> merged("web.vhd", "b")).hasMessageContaining("needs its parent");
+    }
+
     @Test
     void checkpointsOfHyperVAreMergedSectorBySector() throws Exception {
         byte[] seen = random(3 << 20);

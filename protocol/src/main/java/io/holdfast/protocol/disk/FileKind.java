@@ -81,6 +81,11 @@ public enum FileKind {
         return this == GZIP || this == XZ || this == BZIP2 || this == ZSTD;
     }
 
+    /** Such a file may be a checkpoint. A fixed VHD begins as a raw disk does, and is never one. */
+    public boolean isOfHyperV() {
+        return this == VHD || this == VHDX;
+    }
+
     private static FileKind ofDiskFormat(String text) {
         int descriptorAt = text.indexOf(Vmdk.DESCRIPTOR_MARK);
         if (descriptorAt >= 0 && descriptorAt < 4) { // A byte order mark may come first.

@@ -13,11 +13,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * A disk of Hyper-V (Microsoft's MS-VHDX). QEMU can't read a differencing one, which holds what was written after a
- * checkpoint.
+ * A disk of Hyper-V (Microsoft's MS-VHDX).
  *
  * @param dataId changes whenever its data are written. A child names it
- * @param logPending it was not closed, so its log may hold changes of its tables
  * @param parent what a differencing disk says of its parent; empty: it has none
  */
 public record Vhdx(
@@ -30,10 +28,8 @@ public record Vhdx(
         String dataId,
         boolean logPending,
         boolean differencing,
-        Map<String, String> parent) {
-    /** No block is smaller, so a read of this length at a multiple of it stays in one. */
-    public static final int STEP_BYTES = 1 << 20;
-
+        Map<String, String> parent)
+        implements HyperVDisk {
     /** The states of a block, in the lowest bits of its entry. */
     public static final int PRESENT = 6;
 
@@ -56,12 +52,6 @@ public record Vhdx(
     private static final int SIZE = 0x2FA54224;
     private static final int SECTOR = 0x8141BF1D;
     private static final int LOCATOR = 0xA8D35F2D;
-
-    /** The content of a file. */
-    public interface Bytes {
-        /** Returns exactly these bytes, or throws. */
-        byte[] read(long offset, int length) throws IOException;
-    }
 
     /** @throws IOException it is damaged */
     public static Vhdx of(Bytes file) throws IOException {
@@ -98,7 +88,7 @@ public record Vhdx(
                 differencing && has(items, LOCATOR) ? locator(item(file, itemsAt, items, LOCATOR)) : Map.of());
     }
 
-    /** The name of its parent's file, without folders. Empty: it names none. */
+    @Override
     public String parentName() {
         return Stream.of("relative_path", "absolute_win32_path", "volume_path")
                 .map(key -> parent.getOrDefault(key, "").replaceFirst("(?s).*[\\\\/]", ""))
@@ -107,9 +97,10 @@ public record Vhdx(
                 .orElse("");
     }
 
-    /** Whether the other disk is its parent, and has not been written to since. */
-    public boolean follows(Vhdx other) {
-        return sectorBytes == other.sectorBytes
+    @Override
+    public boolean follows(HyperVDisk disk) {
+        return disk instanceof Vhdx other
+                && sectorBytes == other.sectorBytes
                 && Stream.of("parent_linkage", "parent_linkage2")
                         .anyMatch(key -> parent.getOrDefault(key, "").equalsIgnoreCase("{" + other.dataId + "}"));
     }
@@ -119,31 +110,18 @@ public record Vhdx(
         return ((long) sectorBytes << 23) / blockBytes;
     }
 
-    /**
-     * Reads what the guest saw.
-     *
-     * @param chain the base first, and then each child
-     * @param offset a multiple of {@link #STEP_BYTES}
-     * @param length whole sectors, and at most {@link #STEP_BYTES}
-     * @return an empty array where no disk holds anything, so that the guest saw zeros
-     */
-    public static byte[] read(List<Vhdx> chain, long offset, int length) throws IOException {
-        if (chain.isEmpty() || offset >= chain.getLast().sizeBytes) {
-            return new byte[0];
-        }
-        Vhdx top = chain.getLast();
-        List<Vhdx> below = chain.subList(0, chain.size() - 1);
-        int own = (int) Math.min(length, top.sizeBytes - offset);
-        long block = offset / top.blockBytes;
-        long entry = top.entry(block + block / top.blocksPerBitmap());
-        long dataAt = place(entry) + offset % top.blockBytes;
-        byte[] data = switch ((int) (entry & 7)) {
-            case NOT_PRESENT -> read(below, offset, own);
-            case PRESENT -> top.file.read(dataAt, own);
-            case PARTLY_PRESENT -> top.overlay(Arrays.copyOf(read(below, offset, own), own), offset, dataAt);
+    @Override
+    public byte[] readOver(List<HyperVDisk> below, long offset, int length) throws IOException {
+        long block = offset / blockBytes;
+        long entry = entry(block + block / blocksPerBitmap());
+        long dataAt = place(entry) + offset % blockBytes;
+        return switch ((int) (entry & 7)) {
+            case NOT_PRESENT -> HyperVDisk.read(below, offset, length);
+            case PRESENT -> file.read(dataAt, length);
+            case PARTLY_PRESENT ->
+                overlay(Arrays.copyOf(HyperVDisk.read(below, offset, length), length), offset, dataAt);
             default -> new byte[0]; // Zeroed or trimmed.
         };
-        return data.length == 0 || data.length == length ? data : Arrays.copyOf(data, length);
     }
 
     /** Replaces the sectors that the bitmap marks as written here. */

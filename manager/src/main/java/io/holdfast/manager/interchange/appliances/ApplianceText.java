@@ -46,6 +46,7 @@ enum ApplianceText implements Bundled {
     LACKS_PARENT,
     OTHER_PARENT,
     OWN_PARENT,
+    RAW_PARENT,
     NOT_CLOSED,
     OUTDATED_BASE,
     BAD_LINE,

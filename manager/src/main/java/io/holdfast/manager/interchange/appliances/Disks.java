@@ -32,7 +32,6 @@ record Disks(Parts parts, Folder folder, Manifest manifest, Set<String> used) {
     private static final int LARGEST_EMBEDDED = 16 << 10;
     private static final int CHUNKS_AT_ONCE = 64;
 
-    private static final int VHD_DIFFERENCING = 4;
     private static final int VDI_UNDO = 3;
 
     /** A file without a mark and without whole sectors passes for a raw disk only under such a name. */
@@ -219,13 +218,7 @@ record Disks(Parts parts, Folder folder, Manifest manifest, Set<String> used) {
                 }
                 yield big.getLong(24);
             }
-            case VHDX -> new Layers(parts, folder).vhdx(name, file).sizeBytes();
-            case VHD -> {
-                if (big.getInt(60) == VHD_DIFFERENCING) {
-                    throw ApplianceText.SNAPSHOT.refusal(name);
-                }
-                yield big.getLong(48);
-            }
+            case VHD, VHDX -> new Layers(parts, folder).ofHyperV(name, file).sizeBytes();
             case VDI -> {
                 if (little.getInt(0x4c) >= VDI_UNDO) {
                     throw ApplianceText.SNAPSHOT.refusal(name);

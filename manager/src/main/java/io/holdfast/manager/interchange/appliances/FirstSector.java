@@ -3,7 +3,7 @@ package io.holdfast.manager.interchange.appliances;
 import io.holdfast.api.Api;
 import io.holdfast.manager.storage.volumes.UploadForm;
 import io.holdfast.protocol.disk.FileKind;
-import io.holdfast.protocol.disk.Vhdx;
+import io.holdfast.protocol.disk.HyperVDisk;
 import io.holdfast.protocol.disk.Vmdk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,12 +62,8 @@ record FirstSector(Parts parts) {
     }
 
     private byte[] ofChain(List<Stretch> layers) throws IOException, DataFormatException {
-        if (parts.kind(layers.getLast()) == FileKind.VHDX) {
-            List<Vhdx> chain = new ArrayList<>();
-            for (Stretch layer : layers) {
-                chain.add(Vhdx.of((offset, length) -> parts.exactly(layer, offset, length)));
-            }
-            return Vhdx.read(chain, 0, Vmdk.SECTOR);
+        if (parts.kind(layers.getLast()).isOfHyperV()) {
+            return ofHyperV(layers);
         }
         byte[] sector = UNALLOCATED;
         for (int layer = layers.size() - 1; layer >= 0 && sector.length == 0; layer--) {
@@ -80,7 +76,7 @@ record FirstSector(Parts parts) {
         return switch (parts.kind(file)) {
             case QCOW2 -> ofQcow2(file);
             case VMDK_SPARSE -> ofVmdk(file);
-            case VHD -> ofVhd(file);
+            case VHD, VHDX -> ofHyperV(List.of(file));
             case VDI -> ofVdi(file);
             default -> {
                 byte[] head = parts.content(file, Vmdk.SECTOR);
@@ -133,13 +129,12 @@ record FirstSector(Parts parts) {
         return inflate(file, grain * Vmdk.SECTOR + 12, false);
     }
 
-    private byte[] ofVhd(Stretch file) throws IOException {
-        ByteBuffer header = big(file, big(file, 16, 8).getLong(), 36);
-        ByteBuffer entry = big(file, header.getLong(16), 4);
-        long bitmapSectors = Math.ceilDiv(unsigned(header, 32), 8L * Vmdk.SECTOR * Vmdk.SECTOR);
-        return entry.getInt(0) == -1
-                ? UNALLOCATED
-                : parts.exactly(file, (unsigned(entry, 0) + bitmapSectors) * Vmdk.SECTOR, Vmdk.SECTOR);
+    private byte[] ofHyperV(List<Stretch> layers) throws IOException {
+        List<HyperVDisk> chain = new ArrayList<>();
+        for (Stretch layer : layers) {
+            chain.add(Layers.open(parts, layer));
+        }
+        return HyperVDisk.read(chain, 0, Vmdk.SECTOR);
     }
 
     private byte[] ofVdi(Stretch file) throws IOException {

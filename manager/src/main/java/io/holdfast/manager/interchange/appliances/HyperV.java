@@ -34,6 +34,13 @@ record HyperV(Disks disks, List<String> names) {
     }
 
     Machine machine() {
+        // The data of a VHD Set lie in AVHDX files, which would pass for a disk of this VM alone.
+        names.stream()
+                .filter(name -> name.matches("(?is).*\\.vhds"))
+                .findFirst()
+                .ifPresent(set -> {
+                    throw ApplianceText.SHARED.refusal(set);
+                });
         List<String> files =
                 names.stream().filter(DISK.asMatchPredicate()).sorted().toList();
         List<String> settings =

@@ -391,7 +391,7 @@ final class Ovf {
         Node disk = described.get(id);
         if (disk == null) {
             // A disk may be named by its file.
-            return inFile(files.get(id), drive.title(), 0);
+            return inFile(files.get(id), drive.title(), 0, false);
         }
         // The overlays of oVirt name their parents themselves.
         if (!disk.attribute("parentRef").isEmpty() && !Ovirt.hasWritten(disk)) {
@@ -401,16 +401,18 @@ final class Ovf {
         if (disk.attribute("fileRef").isEmpty() && capacity > 0) {
             return Disks.empty(capacity);
         }
-        return inFile(fileOf(disk), id, capacity);
+        return inFile(
+                fileOf(disk), id, capacity, disk.attribute("volume-format").equals("RAW"));
     }
 
-    private Api.ApplianceDisk inFile(@Nullable Node content, String disk, long capacity) {
+    /** @param raw by oVirt's word, which counts only in an export domain: its OVAs hold converted copies */
+    private Api.ApplianceDisk inFile(@Nullable Node content, String disk, long capacity, boolean raw) {
         if (content == null) {
             throw ApplianceText.DISK_UNDESCRIBED.refusal(file, disk);
         }
         String inDomain = Ovirt.IMAGES + href(content);
         if (disks.folder().find(href(content)) == null && disks.folder().find(inDomain) != null) {
-            return disks.inFile(inDomain, capacity);
+            return raw ? disks.inRawFile(inDomain, 0) : disks.inFile(inDomain, capacity);
         }
         long chunk = number(content.attribute("chunkSize"));
         return chunk > 0

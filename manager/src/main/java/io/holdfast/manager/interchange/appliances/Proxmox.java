@@ -84,7 +84,11 @@ final class Proxmox {
     }
 
     static Machine ofConfiguration(String file, String text, Disks disks) {
-        return new Proxmox(file, text, disks, null).machine();
+        Machine machine = new Proxmox(file, text, disks, null).machine();
+        if (disks.folder().names().contains(Appliance.stem(file) + ".fw")) {
+            machine.note(ApplianceText.FIREWALL);
+        }
+        return machine;
     }
 
     static Machine ofBackup(String name, Stretch file, Disks disks) {
@@ -185,13 +189,14 @@ final class Proxmox {
         if (!text("localtime").isEmpty()) {
             machine.readClock(isOn(text("localtime")));
         }
-        machine.readArchitecture(text("arch"));
         readFirmware();
         Map<String, String> identity = options("smbios1", "uuid");
         machine.biosUuid = identity.getOrDefault("uuid", "");
         offerRest("smbios1", identity, "uuid|base64");
         Map<String, String> chipset = options("machine", "type");
         String type = oneOf("machine", chipset.getOrDefault("type", ""), "(pc|q35|virt)([-+][\\w.+-]*)?");
+        // On an ARM64 node the file need not name the architecture.
+        machine.readArchitecture(type.startsWith("virt") && text("arch").isEmpty() ? "aarch64" : text("arch"));
         KvmDevices kvm = machine.ofKvm(type.contains("q35"));
         offerRest("machine", chipset, "type");
         keys(DRIVE).forEach(key -> drive(key, kvm));
@@ -286,7 +291,8 @@ final class Proxmox {
             if (leftOut && file.equals("qemu-server.conf")) {
                 return null;
             }
-            throw ApplianceText.LACKS_VOLUME.refusal(key, volume, Appliance.stem(volumeName(volume)));
+            String path = volume.startsWith("/") ? volume : "$(pvesm path " + volume + ")";
+            throw ApplianceText.LACKS_VOLUME.refusal(key, volume, stem(volume), path);
         }
         String name = found.getFirst();
         if (found.size() > 1 && !name.contains("/")) {
@@ -309,13 +315,17 @@ final class Proxmox {
         return Folder.lastPart(volume.startsWith("/") ? volume : volume.substring(volume.indexOf(':') + 1));
     }
 
+    private static String stem(String volume) {
+        return volumeName(volume).replaceFirst("\\.(raw|qcow2|vmdk)$", "");
+    }
+
     /**
      * The names that the copy of a volume may have. Two storages may each have a volume of one name, so those in a
      * folder of the storage's name come first. The last is the one that {@code vma extract} gives.
      */
     private static List<String> candidates(String key, String volume) {
         String name = volumeName(volume);
-        String stem = name.replaceFirst("\\.(raw|qcow2|vmdk)$", "");
+        String stem = stem(volume);
         String storage = volume.matches("[\\w.-]+:.*") ? volume.substring(0, volume.indexOf(':')) + "/" : "";
         return Stream.concat(
                         Stream.of(storage, "")
@@ -359,6 +369,10 @@ final class Proxmox {
     }
 
     private int furtherPorts() {
+        // Windows 7 gets its host's devices on the first bus.
+        if (text("ostype").equals("win7")) {
+            return 0;
+        }
         return (int) values.keySet().stream()
                 .filter(key -> key.matches("hostpci\\d{1,2}") && position(key) >= USUAL_PORTS)
                 .filter(key -> values.getOrDefault(key, "").contains("pcie=1"))

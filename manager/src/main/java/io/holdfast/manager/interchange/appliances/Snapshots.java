@@ -1,7 +1,7 @@
 package io.holdfast.manager.interchange.appliances;
 
 import io.holdfast.protocol.disk.FileKind;
-import io.holdfast.protocol.disk.Vhdx;
+import io.holdfast.protocol.disk.HyperVDisk;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,9 +27,6 @@ record Snapshots(Parts parts, Folder folder) {
     private static final Pattern SNAPSHOT_ENDING =
             Pattern.compile("(_[\\p{XDigit}-]{36})?\\.avhdx?|-\\d{6}-(delta|sesparse)\\.vmdk");
 
-    private static final int VHD_HEADER_AT = 512;
-    private static final int VHD_PARENT_AT = VHD_HEADER_AT + 64;
-    private static final int VHD_PARENT_BYTES = 512;
     private static final String VDI_MARK = "\177\020\332\276";
     private static final int VDI_MARK_AT = 64;
     private static final int VDI_ID_AT = 392;
@@ -66,7 +63,7 @@ record Snapshots(Parts parts, Folder folder) {
                 if (isNamedAsSnapshot(Folder.lastPart(other), stem)
                         || Folder.lastPart(parentName(file, vhdx)).equalsIgnoreCase(name)
                         || isVdiSnapshot(head, own)) {
-                    boolean merges = vhdx || FileKind.of(head) == FileKind.QCOW2;
+                    boolean merges = vhdx || FileKind.of(head) == FileKind.VHD || FileKind.of(head) == FileKind.QCOW2;
                     throw (merges ? ApplianceText.OUTDATED_BASE : ApplianceText.OUTDATED).refusal(reference, other);
                 }
             }
@@ -91,15 +88,11 @@ record Snapshots(Parts parts, Folder folder) {
      */
     private String parentName(Stretch file, boolean ofVhdx) {
         byte[] head = parts.bytes(head(file));
-        String text = new String(head, StandardCharsets.ISO_8859_1);
         if (FileKind.of(head) == FileKind.QCOW2) {
             return Layers.backingFile(parts, file);
         }
-        if (ofVhdx && Layers.asVhdx(parts, file) instanceof Vhdx child) {
+        if ((ofVhdx || FileKind.of(head) == FileKind.VHD) && Layers.asHyperV(parts, file) instanceof HyperVDisk child) {
             return child.parentName();
-        }
-        if (text.startsWith("cxsparse", VHD_HEADER_AT) && head.length >= VHD_PARENT_AT + VHD_PARENT_BYTES) {
-            return new String(head, VHD_PARENT_AT, VHD_PARENT_BYTES, StandardCharsets.UTF_16BE).split("\0", 2)[0];
         }
         Matcher hint = VMDK_PARENT.matcher(VmwareText.of(head));
         return hint.find() ? hint.group(1) : "";

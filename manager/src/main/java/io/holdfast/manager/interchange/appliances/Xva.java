@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,9 @@ final class Xva {
     /** The fields of each record, by its reference. */
     private final Map<String, Map<String, Node>> records = new LinkedHashMap<>();
 
-    private final List<String> vms = new ArrayList<>();
+    /** The references of each class. */
+    private final Map<String, List<String>> classes = new HashMap<>();
+
     private final boolean hasData;
 
     Xva(String name, Stretch file, Parts parts) {
@@ -48,9 +51,8 @@ final class Xva {
         for (Node object : list(members(root), "objects")) {
             Map<String, Node> entry = members(object);
             records.put(text(entry, "id"), members(entry.get("snapshot")));
-            if (text(entry, "class").equals("VM")) {
-                vms.add(text(entry, "id"));
-            }
+            classes.computeIfAbsent(text(entry, "class"), _ -> new ArrayList<>())
+                    .add(text(entry, "id"));
         }
     }
 
@@ -86,13 +88,25 @@ final class Xva {
     }
 
     private Map<String, Node> referred(Map<String, Node> record, String field) {
-        return records.getOrDefault(text(record, field), Map.of());
+        return record(text(record, field));
     }
 
-    /** The records that a list names, in the order of one of their numbers. */
-    private List<Map<String, Node>> devices(Map<String, Node> vm, String field, String position) {
-        return list(vm, field).stream()
-                .map(reference -> Optional.ofNullable(records.get(reference.text()))
+    private List<String> all(String kind) {
+        return classes.getOrDefault(kind, List.of());
+    }
+
+    private Map<String, Node> record(String reference) {
+        return records.getOrDefault(reference, Map.of());
+    }
+
+    /** In the order of one of their numbers. Xen Orchestra lists no adapter in its VM, but each of them names it. */
+    private List<Map<String, Node>> devices(String vm, String kind, String position) {
+        return Stream.concat(
+                        list(record(vm), kind + "s").stream().map(Node::text),
+                        all(kind).stream()
+                                .filter(device -> text(record(device), "VM").equals(vm)))
+                .distinct()
+                .map(reference -> Optional.ofNullable(records.get(reference))
                         .orElseThrow(() -> ApplianceText.CUT_OFF.refusal(name)))
                 .sorted(Comparator.comparingLong(device -> number(device, position)))
                 .toList();
@@ -100,11 +114,10 @@ final class Xva {
 
     /** The VM's snapshots are records of the same class. */
     Machine machine() {
-        List<Map<String, Node>> all =
-                vms.stream().map(id -> records.getOrDefault(id, Map.of())).toList();
-        Map<String, Node> vm = all.stream()
-                .min(Comparator.comparing(each -> isTrue(each, "is_a_snapshot")))
+        String id = all("VM").stream()
+                .min(Comparator.comparing(each -> isTrue(record(each), "is_a_snapshot")))
                 .orElseThrow(() -> ApplianceText.NO_VM.refusal(name));
+        Map<String, Node> vm = record(id);
         Machine machine = new Machine(text(vm, "name_label").isEmpty() ? Appliance.stem(name) : text(vm, "name_label"));
         ForeignSettings settings = new ForeignSettings(machine);
         machine.cpuCores = number(vm, "VCPUs_at_startup");
@@ -119,8 +132,8 @@ final class Xva {
                 ? text(vm, "HVM_boot_policy").isEmpty()
                 : !text(vm, "domain_type").equals("hvm");
         Xen.read(machine, texts(vm, "HVM_boot_params"), texts(vm, "platform"), paravirtual, settings);
-        devices(vm, "VBDs", "userdevice").forEach(drive -> drive(drive, machine));
-        for (Map<String, Node> card : devices(vm, "VIFs", "device")) {
+        devices(id, "VBD", "userdevice").forEach(drive -> drive(drive, machine));
+        for (Map<String, Node> card : devices(id, "VIF", "device")) {
             machine.cards.add(new Machine.Card(text(referred(card, "network"), "name_label"), text(card, "MAC"), true));
             if (!text(card, "locking_mode").matches("|network_default|unlocked")) {
                 settings.offer("VIF.locking_mode", "");
@@ -160,7 +173,7 @@ final class Xva {
             machine.note(ApplianceText.SUSPENDED);
         }
         List<String> snapshots = list(vm, "snapshots").stream()
-                .map(reference -> text(records.getOrDefault(reference.text(), Map.of()), "name_label"))
+                .map(reference -> text(record(reference.text()), "name_label"))
                 .filter(label -> !label.isEmpty())
                 .toList();
         if (!snapshots.isEmpty()) {

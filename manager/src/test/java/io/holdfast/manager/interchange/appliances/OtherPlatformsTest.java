@@ -314,10 +314,12 @@ class OtherPlatformsTest extends CallersFolder {
                         "snapshots=" + array("Ref:9"),
                         "VBDs=" + array("Ref:2", "Ref:3", "Ref:4"),
                         "VIFs=" + array("Ref:5")),
+                object("VIF", 10, "MAC=2e:00:00:00:00:02", "network=Ref:6", "device=1", "VM=Ref:1"),
+                object("VIF", 11, "MAC=2e:00:00:00:00:03", "network=Ref:6", "VM=Ref:9"),
                 object("VBD", 2, "type=Disk", "userdevice=1", "VDI=Ref:7"),
                 object("VBD", 3, "type=CD", "userdevice=3", "VDI=OpaqueRef:NULL"),
                 object("VBD", 4, "type=Disk", "userdevice=0", "VDI=Ref:8"),
-                object("VIF", 5, "MAC=2e:00:00:00:00:01", "network=Ref:6"),
+                object("VIF", 5, "MAC=2e:00:00:00:00:01", "network=Ref:6", "VM=Ref:1"),
                 object("network", 6, "name_label=Pool-wide network"),
                 object("VDI", 7, "virtual_size=2097152"),
                 object("VDI", 8, "virtual_size=1048576"));
@@ -333,10 +335,52 @@ class OtherPlatformsTest extends CallersFolder {
         assertThat(vm.disks())
                 .extracting(Api.ApplianceDisk::file)
                 .containsExactly("mail.xva: Ref:8", "mail.xva: Ref:7");
-        assertThat(cards(vm)).containsExactly("Pool-wide network 2e:00:00:00:00:01");
+        assertThat(cards(vm))
+                .containsExactly("Pool-wide network 2e:00:00:00:00:01", "Pool-wide network 2e:00:00:00:00:02");
         assertThat(notes(vm)).contains("/dev/xvda", "here: before");
         assertThat(vm.refusal().code()).isEqualTo(policy.isEmpty() ? "appliance-paravirtual" : "");
         refused("metadata.xva", "holds no disks");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fixed", "dynamic"})
+    void checkpointOfAVhdComesWithItsParent(String kind) throws Exception {
+        String create = "qemu-img create -f vpc -o force_size=on,subformat=" + kind + " web.vhd 1M";
+        shell(create);
+        ForeignFiles.vhdCheckpoint(
+                folder.resolve("web_A.avhd"), folder.resolve("web.vhd"), Map.of(0, Arrays.copyOf(system, 512)));
+
+        Api.ApplianceVm vm = vm("web.vhd", "web_A.avhd");
+
+        assertThat(vm.disks().getFirst().pieces())
+                .extracting(Api.FileStretch::file)
+                .containsExactly("web.vhd", "web_A.avhd");
+        assertThat(vm.refusal().code())
+                .as("the boot record is in the checkpoint")
+                .isEmpty();
+        refused("web.vhd", "Choose the newest snapshot");
+        shell(create);
+        refused("web_A.avhd", "web.vhd is not the parent");
+        shell("rm web.vhd");
+        refused("web_A.avhd", "needs its parent web.vhd");
+    }
+
+    @Test
+    void firewallOfProxmoxAndVhdSetAreAccountedFor() throws Exception {
+        write("101.conf", "name: shop\nmemory: 64\nostype: l26\n");
+        write("101.fw", "[RULES]");
+        assertThat(notes(vm("101.conf"))).contains("firewall rules stay behind");
+
+        shell("qemu-img create -f vhdx quorum_1.avhdx 1M; touch quorum.vhds");
+        assertThatThrownBy(() -> vm("quorum.vhds", "quorum_1.avhdx")).hasMessageContaining("quorum.vhds is shared");
+    }
+
+    @Test
+    void rawParentThatBeginsAsAnotherFormatIsRefused() throws Exception {
+        shell("qemu-img convert -O qcow2 system base; qemu-img create -f qcow2 -b base -F raw top.qcow2");
+        refused("top.qcow2", "calls its parent base a raw disk");
+        shell("qemu-img create -f qcow2 -b base -F qcow2 top.qcow2");
+        assertThat(vm("top.qcow2").disks().getFirst().pieces()).hasSize(2);
     }
 
     @Test

@@ -54,6 +54,46 @@ class PlatformMeaningsTest extends CallersFolder {
         assertThat(notes(q35)).as("its guest saw SATA there too").doesNotContain("moves from");
     }
 
+    @Test
+    void machineOfProxmoxTellsArmAndWindows7HasNoFurtherPorts() throws IOException {
+        assertThat(proxmox("machine: virt", "scsi0: s:a").hardware().machine()).isEqualTo("virt");
+
+        String devices = "machine: q35\nscsi0: s:a\nhostpci4: 01:00.0,pcie=1\nnet0: virtio=BC:24:11:00:00:02";
+        assertThat(proxmox(devices, "ostype: win10")
+                        .settings()
+                        .slots()
+                        .getFirst()
+                        .pci())
+                .hasValue(6);
+        assertThat(proxmox(devices, "ostype: win7")
+                        .settings()
+                        .slots()
+                        .getFirst()
+                        .pci())
+                .hasValue(5);
+    }
+
+    @Test
+    void adviceForADeviceOfProxmoxsHostGivesACopyThatIsFound() throws Exception {
+        String device = "scsi0: /dev/disk/by-id/nvme-eui.0025";
+        assertThatThrownBy(() -> proxmox(device))
+                .hasMessageEndingWith("-O qcow2 /dev/disk/by-id/nvme-eui.0025 nvme-eui.0025.qcow2");
+        shell("qemu-img convert -O qcow2 a nvme-eui.0025.qcow2");
+        assertThat(files(proxmox(device))).containsExactly("nvme-eui.0025.qcow2");
+    }
+
+    @Test
+    void rawVolumeOfAnExportDomainArrivesAsItsGuestWroteIt() throws Exception {
+        shell("mkdir images; qemu-img create -f qcow2 images/a 1G; truncate -s 1M images/a; rm a");
+        String item = "<Item><ResourceType>17</ResourceType><HostResource>a</HostResource></Item>";
+
+        Api.ApplianceDisk disk =
+                ovf(item, "disk-interface='VirtIO' volume-format='RAW'").disks().getFirst();
+
+        assertThat(disk.query()).isEqualTo("format=raw");
+        assertThat(disk.sizeBytes()).isEqualTo(1 << 20);
+    }
+
     private Api.ApplianceVm domain(String settings, String devices) throws IOException {
         write("vm.xml", "<domain type='kvm'>%s<devices>%s</devices></domain>".formatted(settings, devices));
         return vm("vm.xml");
