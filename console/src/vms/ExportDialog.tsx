@@ -6,6 +6,7 @@ import { apiBase, client, unwrap } from "../api/client";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Vm } from "../model/types";
+import { loadVm } from "./useVmDetail";
 
 /** The browser itself fetches the OVA, because it can be far larger than a page's memory. */
 export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClose: () => void }) {
@@ -19,6 +20,7 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
     queryKey: ["ova", vm.id],
     queryFn: async () => unwrap("export", await client.GET("/vms/{vm}/ova", { params: { path: { vm: vm.id } } })).notes,
   }).data;
+  const hasTpm = useQuery({ queryKey: ["vm", vm.id], queryFn: () => loadVm(vm.id) }).data?.hardware?.tpm;
   const query = [...(decrypts ? ["decrypt=true"] : []), ...(withTpm ? ["withTpm=true"] : [])].join("&");
   return (
     <Modal
@@ -39,14 +41,16 @@ export function ExportDialog({ things, onClose }: { things: readonly Vm[]; onClo
       {behind?.map((note) => (
         <Alert key={note.code} style={{ marginTop: 12 }} type="warning" showIcon message={formats.text(note.text)} />
       ))}
-      <Checkbox
-        style={{ marginTop: 12 }}
-        checked={withTpm}
-        disabled={!isAdministrator}
-        onChange={({ target }) => setWithTpm(target.checked)}
-      >
-        {t("vmAction.exportTpm")}
-      </Checkbox>
+      {hasTpm ? (
+        <Checkbox
+          style={{ marginTop: 12 }}
+          checked={withTpm}
+          disabled={!isAdministrator}
+          onChange={({ target }) => setWithTpm(target.checked)}
+        >
+          {t("vmAction.exportTpm")}
+        </Checkbox>
+      ) : null}
       {vm.encryption ? (
         <Checkbox style={{ marginTop: 12 }} checked={decrypts} onChange={({ target }) => setDecrypts(target.checked)}>
           {t("encryption.decrypt")}

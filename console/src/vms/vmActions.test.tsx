@@ -129,7 +129,9 @@ it.each([
 
 it("an encrypted VM is exported only after a tick, which asks for its decryption", async () => {
   signIn("administrator");
+  managerAnswers({ [`GET /vms/${web1.id}`]: { ...apiVm("web1", "host1"), hardware: { tpm: true } } });
   await show(<ExportDialog things={[{ ...web1, encryption: "full" }]} onClose={() => {}} />);
+  await screen.findByText(/keys in its TPM/);
   const address = async () => (await screen.findByText("Download")).closest("a")?.getAttribute("href");
   expect(await address()).toBeNull();
   const [tpm, decrypt] = screen.getAllByRole("checkbox");
@@ -137,6 +139,15 @@ it("an encrypted VM is exported only after a tick, which asks for its decryption
   expect(await address()).toMatch(/\?decrypt=true$/);
   fireEvent.click(tpm as HTMLElement);
   expect(await address()).toMatch(/\?decrypt=true&withTpm=true$/);
+});
+
+it("the export of a VM without a TPM offers no keys", async () => {
+  signIn("administrator");
+  const note = { code: "lacks", text: { en: "It lacks snapshots", zh: "" } };
+  managerAnswers({ [`GET /vms/${web1.id}`]: apiVm("web1", "host1"), [`GET /vms/${web1.id}/ova`]: { notes: [note] } });
+  await show(<ExportDialog things={[web1]} onClose={() => {}} />);
+  await screen.findByText("It lacks snapshots");
+  expect(screen.queryByRole("checkbox")).toBeNull();
 });
 
 it.each([

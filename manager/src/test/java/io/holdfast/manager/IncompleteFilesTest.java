@@ -320,11 +320,15 @@ class IncompleteFilesTest {
                 name: pve-shop
                 memory: 64
                 net0: virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=42,link_down=1
+                net1: virtio=BC:24:11:00:00:02,bridge=vmbr1
                 virtio0: local-lvm:vm-101-disk-0,size=32K
                 tags: prod;web
                 """);
         refused("import @pve --map vmbr0=business", "vmbr0.42");
-        taken("import @pve --map vmbr0.42=business");
+        Said preview = type("import @pve --preview --language zh");
+        assertThat(preview.out()).as("%s", preview).contains("pve-shop");
+        assertThat(preview.err()).contains("没有这些网络：'vmbr0.42', 'vmbr1'");
+        taken("import @pve --map vmbr0.42=business --map vmbr1=business");
 
         JsonNode vm = manager.get("/vms/pve-shop").body();
         assertThat(Stream.of(

@@ -206,8 +206,8 @@ public final class ImportCommand implements Callable<Integer> {
             String store = datastore.isEmpty() ? new VolumeWork(root).onlyDirectory(session) : datastore;
             Api.Appliance appliance = read(session, files, store);
             // All is checked before the upload, which can take hours.
-            List<ApiException> refusals = new ArrayList<>();
-            List<Checked> vms = chosen(appliance).stream()
+            List<RuntimeException> refusals = new ArrayList<>();
+            List<Checked> vms = chosen(session, appliance).stream()
                     .map(source -> check(session, source, store, refusals))
                     .toList();
             // A preview also shows what the manager refuses, so that one run tells what to change.
@@ -238,19 +238,18 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private List<Api.ApplianceVm> chosen(Api.Appliance appliance) {
+    private List<Api.ApplianceVm> chosen(Session session, Api.Appliance appliance) {
         List<Api.ApplianceVm> vms = appliance.vms().stream()
                 .filter(vm -> only == null || vm.name().equals(only))
                 .toList();
         List<String> names = appliance.vms().stream().map(Api.ApplianceVm::name).toList();
         if (vms.isEmpty() || (vms.size() > 1 && (name != null || nics != null))) {
-            throw root.wrong("the file holds " + String.join(", ", names)
-                    + "; choose one with --only, or take all without --name and --nic");
+            throw root.wrong(session.words().of("import.whichVm", String.join(", ", names)));
         }
         return vms;
     }
 
-    private Checked check(Session session, Api.ApplianceVm source, String store, List<ApiException> refusals) {
+    private Checked check(Session session, Api.ApplianceVm source, String store, List<RuntimeException> refusals) {
         if (source.hasRefusal()) {
             throw root.wrong(session.words().text(source.refusal()));
         }
@@ -278,6 +277,7 @@ public final class ImportCommand implements Callable<Integer> {
                 .disks(source.disks().stream()
                         .map(disk -> new Api.NewDisk().datastore(store).sizeBytes(disk.sizeBytes()))
                         .toList());
+        checkNetworks(session, body, refusals);
         try {
             var answer = Json.parse(session.api().post("/vms/preview", body.json()), Api.PreviewVmAnswer::new);
             List<String> volumes = new ArrayList<>(answer.volumes());
@@ -288,6 +288,24 @@ public final class ImportCommand implements Callable<Integer> {
         } catch (ApiException refused) {
             refusals.add(refused);
             return new Checked(source, body, List.of());
+        }
+    }
+
+    private void checkNetworks(Session session, Api.NewVm body, List<RuntimeException> refusals) {
+        TreeSet<String> known = new TreeSet<>();
+        session.api()
+                .read("/hosts", Api.ListHostsAnswer::new)
+                .items()
+                .forEach(host -> host.networks().forEach(network -> known.add(network.name())));
+        List<String> missing = body.nics().stream()
+                .map(Api.Nic::network)
+                .filter(network -> !known.contains(network))
+                .distinct()
+                .map(network -> "'" + network + "'")
+                .toList();
+        if (!missing.isEmpty()) {
+            refusals.add(root.wrong(
+                    session.words().of("import.noNetwork", String.join(", ", missing), String.join(", ", known))));
         }
     }
 
@@ -424,20 +442,10 @@ public final class ImportCommand implements Callable<Integer> {
         if (typed.size() != there.size() && !there.isEmpty()) {
             root.warn(session.words().of("import.otherCards", there.size(), typed.size()));
         }
-        TreeSet<String> known = new TreeSet<>();
-        session.api()
-                .read("/hosts", Api.ListHostsAnswer::new)
-                .items()
-                .forEach(host -> host.networks().forEach(network -> known.add(network.name())));
         List<Api.Nic> cards = new ArrayList<>();
         List<String> kept = new ArrayList<>();
         for (String word : typed) {
             String[] parts = nics == null ? new String[] {word} : word.split("=", 2);
-            if (!known.contains(parts[0])) {
-                throw root.wrong("there is no network '" + parts[0]
-                        + "' here; name one for each adapter with --nic, or with --map THERE=HERE: "
-                        + String.join(", ", known));
-            }
             Api.Nic former = cards.size() < there.size() ? there.get(cards.size()) : new Api.Nic();
             Api.Nic card = new Api.Nic()
                     .network(parts[0])
