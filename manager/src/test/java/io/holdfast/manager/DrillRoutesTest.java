@@ -133,6 +133,20 @@ class DrillRoutesTest {
         }
     }
 
+    @Test
+    void aSecondClickDoesNotBookADrillTwice(@TempDir Path directory) {
+        TestManager.Panel panel = new TestManager.Panel();
+        try (TwinAgents agents = new TwinAgents();
+                TestManager manager = TestManager.start(directory, agents, panel)) {
+            SmallCluster.build(manager, agents, panel, 2, 1);
+            Instant tomorrow = Instant.ofEpochMilli(agents.clock.wallMillis()).plus(Duration.ofDays(1));
+            String drill = VM.replace("}", ", \"first\": \"" + tomorrow + "\"}");
+            assertThat(manager.post(SCHEDULES, drill).status()).isEqualTo(201);
+            assertThat(manager.post(SCHEDULES, drill).code()).isEqualTo("drill-scheduled");
+            assertThat(manager.get(DRILLS).body().path("schedules")).hasSize(1);
+        }
+    }
+
     private static int schedule(RestClient manager, TwinAgents agents, int seconds) {
         return manager.post(
                         SCHEDULES,
