@@ -27,6 +27,8 @@ export const vmPageEn = {
     cpus: "{{number}} vCPU",
     noAgent: "Not known without the guest agent",
     hung: "Its guest agent no longer answers. The guest may hang.",
+    copyRests:
+      "One of its disks is still being copied, and that goes on only while it runs. Start it to finish the copy.",
     identifier: "Identifier",
     identifierHint: "Links and the command line use it. If you change it, scripts must follow.",
     cloneName: "{{name}} copy",
@@ -295,6 +297,7 @@ export const vmPageZh: typeof vmPageEn = {
     cpus: "{{number}} vCPU",
     noAgent: "未知，需要客户机代理",
     hung: "客户机代理已停止应答，客户机可能已卡死。",
+    copyRests: "它的一块磁盘仍在复制，且只有虚拟机运行时才会继续。请启动它以完成复制。",
     identifier: "标识符",
     identifierHint: "用于链接和命令行。更改后，相关脚本也需修改。",
     cloneName: "{{name}} 副本",

@@ -73,6 +73,7 @@ export function Notices({ vm, detail }: { vm: Vm; detail: VmDetail }) {
           title={words.t("encryption.originals", { names: detail.plainOriginals.join(", ") })}
         />
       ) : null}
+      {detail.copyRests ? <Alert type="info" showIcon title={words.t("vmPage.copyRests")} /> : null}
       {detail.withoutHugePages ? <Alert type="warning" showIcon title={words.t("tuning.withoutHugePages")} /> : null}
       {heartbeat === "hung" ? <Alert type="warning" showIcon title={words.t("vmPage.hung")} /> : null}
       {desired === "ignored" || desired === "disabled" ? (

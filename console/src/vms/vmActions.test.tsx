@@ -12,6 +12,7 @@ import "../actions/Question";
 import { DeleteSnapshotsDialog } from "./DeleteSnapshotsDialog";
 import { ExportDialog } from "./ExportDialog";
 import { MoveDialog } from "./MoveDialog";
+import { Notices } from "./Notices";
 import { RestartDialog } from "./RestartDialog";
 import { SnapshotDialog } from "./SnapshotDialog";
 import { vmActions } from "./vmActions";
@@ -125,6 +126,12 @@ it.each([
   const replica = adaptVm({ ...apiVm("web1", "host1"), state: "stopped", replica: true, recoveryPlan });
   await show(<ActionBar actions={asButtons} things={[replica]} />);
   expect([...document.querySelectorAll("[data-action]")].map((one) => one.getAttribute("data-action"))).toEqual(keys);
+});
+
+it("a VM that is off says that the copy of its disk rests", async () => {
+  const detail = { ...apiVm("web1", "host1"), state: "stopped" as const, copyRests: true };
+  await show(<Notices vm={adaptVm(detail)} detail={detail} />);
+  await screen.findByText(/goes on only while it runs/);
 });
 
 it("an encrypted VM is exported only after a tick, which asks for its decryption", async () => {
