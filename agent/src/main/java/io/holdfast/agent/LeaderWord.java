@@ -3,6 +3,7 @@ package io.holdfast.agent;
 import io.holdfast.agent.arbiter.ArbiterKeeper;
 import io.holdfast.agent.lease.Leases;
 import io.holdfast.agent.state.WelcomeMemory;
+import io.holdfast.agent.storage.ceph.WorkingLogins;
 import io.holdfast.protocol.agent.Arbiter;
 import io.holdfast.protocol.agent.Welcome;
 import java.io.IOException;
@@ -38,6 +39,7 @@ final class LeaderWord {
         } else if (welcomes.last().hasArbiter()) {
             kept.setArbiter(welcomes.last().getArbiter());
         }
+        WorkingLogins.keep(welcomes.last(), kept);
         if (welcomes.store(kept.build())) {
             tellKeeper.run();
             leases.configure(welcomes.last());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonParser;
+import io.holdfast.agent.state.WelcomeMemory;
 import io.holdfast.agent.testing.TestAuthority;
 import io.holdfast.agent.testing.TestNetwork;
 import io.holdfast.protocol.agent.CephOsd;
@@ -34,7 +35,9 @@ import io.holdfast.protocol.agent.StopVm;
 import io.holdfast.protocol.agent.VirtualMachine;
 import io.holdfast.protocol.agent.VmState;
 import io.holdfast.protocol.agent.WakeVm;
+import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.agent.WorkOnDisks;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -417,6 +420,24 @@ class CephTest extends CephRig {
         """)).contains("headless");
         two.done(delete("headless"));
         assertThat(ceph("rbd ls vms")).doesNotContain("headless");
+    }
+
+    /** As from a manager that was restored from a backup. */
+    @Test
+    @Order(8)
+    void aHostTakesAnotherLoginOnlyIfCephAcceptsIt() throws Exception {
+        for (String user : List.of("revoked", "admin", "holdfast")) {
+            Welcome.Builder told = welcome(2, 300_000).toBuilder().setWitnesses(user.length());
+            told.getDatastoresBuilder(0).getCephBuilder().setUser(user);
+            two.manager().welcome(told.build());
+            await().atMost(SOON).until(() -> stored().getWitnesses() == user.length());
+            assertThat(stored().getDatastores(0).getCeph().getUser()).isEqualTo(user.replace("revoked", "holdfast"));
+        }
+        two.manager().welcome(welcome(2, 300_000));
+    }
+
+    private static Welcome stored() throws IOException {
+        return new WelcomeMemory(directory.resolve("a2/state")).last();
     }
 
     @Test

@@ -75,6 +75,9 @@ class EveryCommandTest {
             Map.entry(
                     "cluster sync-time",
                     new Story("lab run offline", LAB + "setups/OfflineStory.java", "cluster sync-time")),
+            Map.entry(
+                    "datastore rotate-keys",
+                    new Story("lab run ceph-keys", LAB + "setups/CephKeysStory.java", "datastore rotate-keys")),
             Map.entry("datastore shrink", new Story(CEPH, LAB + "installation/InstalledCeph.java", "change(\"shrink ")),
             Map.entry("ha enable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"enable\"")),
             Map.entry("ha disable", new Story("HaEnableTest", LAB_TESTS + "HaEnableTest.java", "\"ha\", \"disable\"")),

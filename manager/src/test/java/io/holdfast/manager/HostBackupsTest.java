@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.holdfast.protocol.agent.CephStatus;
 import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.ManagerBackupPiece;
 import java.io.ByteArrayOutputStream;
@@ -81,6 +82,27 @@ class HostBackupsTest extends InventoryRig {
         agents.refuses = _ -> false;
         agents.clock.advance(LOOK);
         await().untilAsserted(() -> assertThat(alarms()).doesNotContain("alarm-host-backup"));
+    }
+
+    @Test
+    void anotherUserOfACephPoolIsBackedUpAtTheNextLook() {
+        agents.ceph = CephStatus.newBuilder()
+                .setFsid("11111111-2222-3333-4444-555555555555")
+                .setReplicas(3)
+                .setMinReplicas(2)
+                .setFailureDomain("host")
+                .build();
+        String login = "'key': 'AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seQ==', 'username': ";
+        String pool = "{'name': 'fast', 'ceph': {'monitors': ['10.0.2.1'], 'pool': 'vms', " + login + "'first'}}";
+        await().until(() -> send(root, "POST", "/datastores", pool).status() == 201);
+        agents.clock.advance(LOOK.multipliedBy(2));
+        assertThat(copies()).isEqualTo(2);
+
+        assertThat(send(root, "PATCH", "/datastores/fast", "{'ceph': {" + login + "'second'}}")
+                        .status())
+                .isEqualTo(200);
+        agents.clock.advance(LOOK);
+        await().until(() -> copies() == 4);
     }
 
     private long copies() {

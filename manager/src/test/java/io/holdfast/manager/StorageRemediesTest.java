@@ -27,7 +27,7 @@ class StorageRemediesTest extends BackupRoutesRig {
             Map.entry("RemediesStory", "datastore-space datastore-full guest-io-error ceph-replicas"),
             Map.entry(
                     "StorageRemediesTest",
-                    "snapshot-plan tpm-unsaved definitions-stale ceph-health ceph-unknown ceph-path ceph-withdrawn ceph-key"),
+                    "snapshot-plan tpm-unsaved definitions-stale ceph-health ceph-unknown ceph-path ceph-withdrawn ceph-key ceph-old-key"),
             Map.entry("TwoHostsStory", "ceph-witness ceph-only-copy ceph-old-data"),
             Map.entry("SmallClusterRoutesTest", "ceph-small"),
             Map.entry("SanVolumeTrials", "guest-no-room"),
@@ -181,6 +181,28 @@ class StorageRemediesTest extends BackupRoutesRig {
 
         Stream.of("ceph-path", "ceph-withdrawn", "ceph-key").forEach(this::ended);
         assertThat(withdrawn).isEmpty();
+    }
+
+    @Test
+    void theKeyThatARemovedHostKnowsIsChangedWhileAnotherHostWithoutGuestsIsAway(@TempDir Path threeHosts) {
+        end();
+        agents = new TwinAgents();
+        manager = TestManager.start(threeHosts, agents, panel);
+        cluster = SmallCluster.build(manager, agents, panel, 3, 0);
+        addPool("holdfast");
+        send(201, "POST", "/hosts", "{'name': 'unseen', 'address': '10.0.0.9'}");
+        send(204, "DELETE", "/hosts/unseen", "");
+        assertThat(text("/alarms")).doesNotContain("alarm-ceph-old-key");
+
+        send(204, "DELETE", "/hosts/host3", "");
+        assertThat(text("/alarms")).contains("was host3 has left", "datastore rotate-keys fast");
+        send(200, "PATCH", "/datastores/fast", "{'ceph': {'monitors': ['10.0.2.1', '10.0.2.2']}}");
+        assertThat(text("/alarms")).contains("alarm-ceph-old-key");
+
+        send(201, "POST", "/hosts", "{'name': 'away', 'address': '10.0.0.8'}");
+        send(200, "PATCH", "/datastores/fast", """
+                {'ceph': {'username': 'holdfast-2', 'key': 'AQAAAAAAAAAAABAAgP8AdGVzdC1rZXktb25seg=='}}""");
+        assertThat(text("/alarms")).doesNotContain("alarm-ceph-old-key");
     }
 
     private void addPool(String pool) {

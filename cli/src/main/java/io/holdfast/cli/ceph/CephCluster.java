@@ -31,6 +31,8 @@ final class CephCluster {
     private final String name;
     private final Map<String, CephHost> hosts = new LinkedHashMap<>();
     private boolean stretched;
+    private boolean onOneHost;
+    private boolean losesMachine;
 
     CephCluster(Session session, Environment environment, CephPlan plan, String name) {
         this.session = session;
@@ -54,6 +56,26 @@ final class CephCluster {
 
     void stretch() {
         stretched = true;
+    }
+
+    /** One host has all its disks. */
+    boolean onOneHost() {
+        return onOneHost && hosts.size() == 1;
+    }
+
+    /** Comes before the step by which a machine leaves, so that no interruption lets its keys stay valid. */
+    void planLoss(String machine) {
+        losesMachine = true;
+        plan.add(_ -> seed().call("want_keys", CephKeys.ALL), "ceph.step.loss", machine);
+    }
+
+    boolean losesMachine() {
+        return losesMachine;
+    }
+
+    /** Everybody who has a key, such as {@code client.admin}. */
+    List<String> users() throws IOException {
+        return List.of(seed().ask("users", "users").split(" ", -1));
     }
 
     /** The hosts that were looked at, by name. */
@@ -102,6 +124,7 @@ final class CephCluster {
             plan.refuse("ceph.notBuilt", name);
         } else {
             stretched = CephStretch.enabled(monitorMap());
+            onOneHost = CephShape.isSmall(datastore) && datastore.cephStatus().replicas() == CephShape.PER_HOST;
         }
     }
 

@@ -95,6 +95,9 @@ public final class CephCreate {
         } else if (shape.wasSmall()) {
             plan.add(step -> ceph.updateDatastore(existing.orElseThrow(), step), "ceph.step.update", name);
         }
+        if (added && !plan.refused()) {
+            CephKeys.planIfDue(session, ceph, plan);
+        }
         return plan.offer(consent, name);
     }
 

@@ -106,7 +106,9 @@ final class CephDisks {
             String address = host.addressIn(network).replaceFirst("/.*", "");
             if (address.isEmpty() || !taken.add(address)) {
                 plan.refuse("ceph.noAddress", host.name(), network);
-            } else if (!host.isMember() && !host.equals(ceph.seed())) {
+            } else if (!host.equals(ceph.seed())
+                    && !(host.isMember()
+                            && host.found("admin").equals(ceph.seed().found("admin")))) {
                 plan.add(_ -> ceph.enrol(host, address, network), "ceph.step.enrol", host.name(), address);
             }
         }

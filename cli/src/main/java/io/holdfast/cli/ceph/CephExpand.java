@@ -5,7 +5,9 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
@@ -40,12 +42,32 @@ public final class CephExpand {
             }
             CephShape shape = CephShape.of(ceph, datastore);
             shape.check(plan, witness.address);
+            if (!plan.refused()) {
+                planLosses(ceph, datastore, shape);
+            }
             CephDisks.planHosts(ceph, plan, ceph.seed().found("network"));
             witness.plan(session, ceph, plan, ceph.seed().found("network"));
             CephDisks.planDisks(ceph, plan);
             shape.planReplicas(plan);
             plan.add(step -> ceph.updateDatastore(datastore, step), "ceph.step.update", name);
+            CephKeys.planIfDue(session, ceph, plan);
         }
         return plan.offer(consent, name);
+    }
+
+    /** The system disk of a host that was installed anew has keys. So has a witness that can't delete its own. */
+    private static void planLosses(CephCluster ceph, Api.Datastore datastore, CephShape shape) throws IOException {
+        Set<String> known =
+                new HashSet<>(CephCluster.monitors(ceph.monitorMap()).keySet());
+        datastore.cephStatus().osds().forEach(osd -> known.add(osd.host()));
+        for (CephHost host : ceph.hosts().values()) {
+            if (!host.isMember() && known.contains(host.name())) {
+                ceph.planLoss(host.name());
+            }
+        }
+        if (!shape.small()
+                && CephWitness.shell(ceph).filter(shell -> !shell.holds("true")).isPresent()) {
+            ceph.planLoss(CephWitness.NAME);
+        }
     }
 }

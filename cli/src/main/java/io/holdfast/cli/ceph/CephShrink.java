@@ -51,9 +51,11 @@ public final class CephShrink {
         ceph.lookAtMembers(datastore);
         if (!plan.refused()) {
             ceph.lookIfAlive(host);
-            List<Osd> all = osds(Json.parse(ceph.seed().ask("usage", "usage")));
+            List<Osd> all = osds(ceph);
             List<Osd> leaving = all.stream().filter(this::leaves).toList();
-            if (leaving.isEmpty() && (host.isEmpty() || !hostIsLeft(ceph, datastore))) {
+            boolean isMember = ceph.hosts().containsKey(host)
+                    || CephCluster.monitors(ceph.monitorMap()).containsKey(host);
+            if (leaving.isEmpty() && (host.isEmpty() || !(isMember || unfinished(ceph, datastore)))) {
                 plan.refuse("ceph.unknown", name, host.isEmpty() ? "osd." + osd : host);
             }
             if (ceph.stretched()) {
@@ -63,10 +65,14 @@ public final class CephShrink {
             } else {
                 checkRest(all, CephCluster.REPLICAS, Osd::host, "ceph.tooFew", plan);
             }
+            if (!host.isEmpty() && (isMember || !leaving.isEmpty())) {
+                ceph.planLoss(host);
+            }
             planDisks(session, ceph, plan, leaving);
             if (!host.isEmpty()) {
                 planHost(ceph, plan, datastore);
             }
+            CephKeys.planIfDue(session, ceph, plan);
         }
         return plan.offer(consent, name);
     }
@@ -75,14 +81,22 @@ public final class CephShrink {
         return host.isEmpty() ? each.id().equals(osd) : each.host().equals(host);
     }
 
-    /** Something is left to do for a host without disks, for example after an interruption. */
-    private boolean hostIsLeft(CephCluster ceph, Api.Datastore datastore) throws IOException {
-        return ceph.hosts().containsKey(host)
-                || CephCluster.monitors(ceph.monitorMap()).containsKey(host)
-                || !ceph.addresses().equals(datastore.ceph().monitors());
+    /** An interruption came after the host had left. */
+    private static boolean unfinished(CephCluster ceph, Api.Datastore datastore) throws IOException {
+        return !ceph.addresses().equals(datastore.ceph().monitors())
+                || !CephKeys.due(ceph).isEmpty();
     }
 
-    private static List<Osd> osds(JsonNode tree) {
+    /** As Ceph knows them now. */
+    static List<String> hostsWithDisks(CephCluster ceph) throws IOException {
+        return osds(ceph).stream()
+                .map(Osd::host)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    private static List<Osd> osds(CephCluster ceph) throws IOException {
+        JsonNode tree = Json.parse(ceph.seed().ask("usage", "usage"));
         Map<String, String> parents = new HashMap<>();
         tree.path("nodes")
                 .forEach(node ->

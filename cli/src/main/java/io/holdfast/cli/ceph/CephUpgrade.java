@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,20 +23,10 @@ public final class CephUpgrade {
     /** Ceph's order for an upgrade. */
     private static final List<String> KINDS = List.of("mon", "mgr", "osd");
 
-    private static final Duration SPARE_LIMIT = Duration.ofHours(1);
-
     private final Session session;
     private final CephCluster ceph;
-    private final boolean onOneHost;
 
-    private record Restart(CephHost host, String kind, String names) {
-        Map<String, String> call(String function) throws IOException {
-            return host.call(function, (kind + " " + names).split(" ", -1));
-        }
-    }
-
-    private CephUpgrade(Session session, CephCluster ceph, boolean onOneHost) {
-        this.onOneHost = onOneHost;
+    private CephUpgrade(Session session, CephCluster ceph) {
         this.session = session;
         this.ceph = ceph;
     }
@@ -58,11 +47,7 @@ public final class CephUpgrade {
                 }
                 ceph.lookAtMembers(datastore);
                 if (!plan.refused()) {
-                    all.add(new CephUpgrade(
-                            session,
-                            ceph,
-                            CephShape.isSmall(datastore)
-                                    && datastore.cephStatus().replicas() == CephShape.PER_HOST));
+                    all.add(new CephUpgrade(session, ceph));
                 }
             }
         }
@@ -80,7 +65,8 @@ public final class CephUpgrade {
 
     /** @throws IOException Ceph does not have all its monitors and disks, or a host is in maintenance mode */
     public void awaitSpareWitness(Progress.Step step) throws IOException {
-        if (!awaitSpare(new Restart(CephWitness.look(witness().orElseThrow()), "mon", CephWitness.NAME), step)) {
+        if (!new CephRestart(CephWitness.look(witness().orElseThrow()), "mon", CephWitness.NAME)
+                .awaitSpare(session, ceph, step)) {
             throw new IOException(session.words().of("ceph.notWhole", ceph.name()));
         }
     }
@@ -96,10 +82,10 @@ public final class CephUpgrade {
      * @param finish after a major upgrade, forbid the former release. That can't be undone
      */
     public boolean run(Progress progress, boolean finish) throws IOException {
-        for (Restart restart : due()) {
+        for (CephRestart restart : due()) {
             Progress.Step step = progress.begin(title(restart));
             try {
-                if (!awaitSpare(restart, step)) {
+                if (!restart.awaitSpare(session, ceph, step)) {
                     step.failed(session.words().of("ceph.notWhole", ceph.name()));
                     return false;
                 }
@@ -114,12 +100,12 @@ public final class CephUpgrade {
         return true;
     }
 
-    private String title(Restart restart) {
+    private String title(CephRestart restart) {
         return session.words().of("ceph.step.restart", restart.host().name(), "ceph-" + restart.kind());
     }
 
-    private List<Restart> due() throws IOException {
-        List<Restart> due = new ArrayList<>();
+    private List<CephRestart> due() throws IOException {
+        List<CephRestart> due = new ArrayList<>();
         List<CephHost> machines = new ArrayList<>(ceph.hosts().values());
         if (witness().orElse(null) instanceof RootShell shell) {
             machines.add(CephWitness.look(shell));
@@ -127,35 +113,12 @@ public final class CephUpgrade {
         for (CephHost host : machines) {
             host.call("daemons").forEach((kind, names) -> {
                 if (KINDS.contains(kind) && !names.isEmpty()) {
-                    due.add(new Restart(host, kind, names));
+                    due.add(new CephRestart(host, kind, names));
                 }
             });
         }
         due.sort(Comparator.comparing(restart -> KINDS.indexOf(restart.kind())));
         return due;
-    }
-
-    /** Only a rebuild is waited for. A host in maintenance mode may be switched off at any moment. */
-    private boolean awaitSpare(Restart restart, Progress.Step step) throws IOException {
-        if (onOneHost) {
-            return allUp(ceph.osdMap()); // One host can spare nothing, so its guests wait.
-        }
-        return allUp(ceph.osdMap())
-                && Waiting.atMost(SPARE_LIMIT)
-                        .until(
-                                () -> restart.call("can_restart"),
-                                answer -> answer.containsKey("safe"),
-                                answer -> step.detail(answer.getOrDefault("left", "")))
-                        .containsKey("safe")
-                && ceph.hosts().keySet().stream()
-                        .filter(name -> !name.equals(restart.host().name()))
-                        .noneMatch(name -> session.api()
-                                .read(ApiClient.path("hosts", name), Api.Host::new)
-                                .maintenance());
-    }
-
-    private static boolean allUp(JsonNode map) {
-        return map.path("osds").findValuesAsText("up").stream().allMatch("1"::equals);
     }
 
     /** Ceph lists the versions of running daemons only, and its own claim that all are upgraded comes too early. */
@@ -170,7 +133,7 @@ public final class CephUpgrade {
         if (names.equals(Json.string(map, "require_osd_release"))) {
             return;
         }
-        if (releases.size() != 1 || !allUp(map)) {
+        if (releases.size() != 1 || !CephRestart.allUp(map)) {
             progress.line(session.words().of("ceph.mixed", ceph.name(), names));
         } else if (wanted) {
             ceph.seed().call("require_release", names);

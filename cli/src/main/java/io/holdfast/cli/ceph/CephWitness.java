@@ -64,6 +64,9 @@ final class CephWitness {
         ceph.refuseForeign(machine);
         CephDisks.checkRelease(ceph, plan, machine);
         refuseGuest(session, machine, plan);
+        if (ceph.seed().isMember() && isIn(ceph) && isNew(ceph, machine, own)) {
+            ceph.planLoss(NAME);
+        }
         plan.add(_ -> add(ceph, machine, own, network), "ceph.step.witness", own);
     }
 
@@ -77,9 +80,13 @@ final class CephWitness {
         }
     }
 
+    private static boolean isNew(CephCluster ceph, CephHost machine, String own) throws IOException {
+        return !machine.isMember()
+                || !own.equals(CephCluster.monitors(ceph.monitorMap()).get(NAME));
+    }
+
     private void add(CephCluster ceph, CephHost machine, String own, String network) throws IOException {
-        if (!machine.isMember()
-                || !own.equals(CephCluster.monitors(ceph.monitorMap()).get(NAME))) {
+        if (isNew(ceph, machine, own)) {
             drop(ceph);
             // A monitor that was removed never joins again.
             if (machine.isMember()) {
@@ -95,7 +102,7 @@ final class CephWitness {
                 String.join(",", CephCluster.monitors(ceph.monitorMap()).values()));
     }
 
-    /** One that can't be reached keeps its files, and with them the administrator's key. */
+    /** One that can't be reached keeps its files, so the keys change afterwards. */
     static void drop(CephCluster ceph) throws IOException {
         if (shell(ceph).orElse(null) instanceof RootShell former) {
             ceph.seed().call("drop_witness");

@@ -3,6 +3,7 @@ package io.holdfast.cli.datastores;
 import io.holdfast.api.Api;
 import io.holdfast.cli.ceph.CephCreate;
 import io.holdfast.cli.ceph.CephExpand;
+import io.holdfast.cli.ceph.CephKeys;
 import io.holdfast.cli.ceph.CephReplace;
 import io.holdfast.cli.ceph.CephShrink;
 import io.holdfast.cli.client.ApiClient;
@@ -47,7 +48,7 @@ public final class DatastoreCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with datastores: list, show, add, import, create, expand, shrink, set, evacuate, remove or forget");
+                "say what to do with datastores: list, show, add, import, create, expand, shrink, rotate-keys, set, evacuate, remove or forget");
     }
 
     @Command(name = "list", description = "All datastores")
@@ -165,6 +166,14 @@ public final class DatastoreCommands implements Runnable {
             description = "Takes a disk or a host out of a Ceph datastore, after its data has moved",
             footer = CephCreate.FOOTER)
     int shrink(@Mixin CephShrink asked) throws IOException {
+        return asked.run(root);
+    }
+
+    @Command(
+            name = "rotate-keys",
+            description = "Changes all keys of a Ceph datastore while its VMs run; each of them migrates once",
+            footer = CephCreate.FOOTER)
+    int rotateKeys(@Mixin CephKeys asked) throws IOException {
         return asked.run(root);
     }
 

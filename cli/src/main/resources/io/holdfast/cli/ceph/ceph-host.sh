@@ -130,6 +130,8 @@ survey() { # DISK...
     say release "$(ceph-mon --version | sed 's/^ceph version \([0-9]*\).*/\1/')"
   fi
   if [ -e $mark ] && [ -e $conf ]; then
+    [ ! -e $admin.next ] || take_admin_key
+    say admin "$(ceph-authtool $admin --print-key | sha256sum)"
     ask member cat $mark
     ask fsid ceph-conf --lookup fsid
     ask network ceph-conf --lookup public_network
@@ -212,11 +214,11 @@ found() { # DATASTORE HOST ADDRESS NETWORK: makes the first monitor, unless this
 
 enrol() { # DATASTORE HOST ADDRESS NETWORK FSID MONITORS KEY
   alone
-  [ ! -e $conf ] || return 0
-  begin "$1 $2"
-  rm -rf $lib/tmp/first-monitor
+  [ -e $conf ] || { begin "$1 $2"; rm -rf $lib/tmp/first-monitor; }
+  # A host that comes back may have missed a change of the keys.
+  [ "$(ceph-authtool $admin --print-key 2>/dev/null)" = "$7" ] || rm -f $crash_key $agent_key
   printf '[client.admin]\nkey = %s\n' "$7" | put $admin 600
-  write_conf "$2" "$3" "$4" "$5" "$6"
+  [ -e $conf ] || write_conf "$2" "$3" "$4" "$5" "$6"
 }
 
 # Debian 13's bcrypt can't be loaded twice in one process, and each module of Ceph 18's ceph-mgr imports it. Without
@@ -422,7 +424,11 @@ make_pool() {
   # A listing asks every placement group, so it ends when all of them serve.
   timeout 300 rados -p $pool ls >/dev/null
   spread_pool
-  ask key ceph auth get-or-create-key client.holdfast osd "profile rbd pool=$pool" \
+  pool_user holdfast
+}
+
+pool_user() { # NAME
+  ask key ceph auth get-or-create-key "client.$1" osd "profile rbd pool=$pool" \
     mon "profile rbd, allow r, allow command 'osd blocklist'"
 }
 
@@ -580,5 +586,5 @@ leave() { # HOST
   rm -f /etc/systemd/system/$noout
   stop mgr "$1"
   stop mon "$1"
-  rm -f $admin $agent_key $crash_key /etc/ceph/holdfast-withdrawn $conf $mark
+  rm -f $admin $admin.next $agent_key $crash_key /etc/ceph/holdfast-withdrawn $conf $mark
 }

@@ -35,13 +35,14 @@ class CephBuildTest {
         #!/bin/sh
         cd "${0%/*}"
         call=$(tail -n 1 | tr -d ';' | cut -d' ' -f2) host=${5##*.}
-        case $call in survey | address_in | monitors | usage | admin_key | osd_map | data_at_risk | witness_address) ;; *) echo $call $host >>changes ;; esac
+        case $call in survey | address_in | monitors | usage | admin_key | osd_map | data_at_risk | witness_address | keys_due | users | sessions | watchers) ;; *) echo $call $host >>changes ;; esac
         echo "Warning: a banner"; echo "= address 203.0.113.$host/24"; echo "= key secret"
         for file in $call $call$host; do [ ! -e $file ] || cat $file; done
         [ ! -e $call.fails ]
         """);
         assertThat(folder.resolve("ssh").toFile().setExecutable(true)).isTrue();
         answer("survey", FRESH);
+        answer("keys_due", "= due {}");
         answer("monitors", json("= monitors {'fsid':'f','mons':[{'name':'host1','addr':'203.0.113.1:6789/0'}]}"));
         List<String> hosts = new ArrayList<>();
         for (String number : List.of("1", "2", "3")) {
@@ -342,6 +343,61 @@ class CephBuildTest {
                 .doesNotContain("format");
         answer("survey1", "= /dev/sdb data\n= /dev/sdb#uuid c-d");
         refused(expand + " --yes", "bears data");
+    }
+
+    @Test
+    void aMachineThatLeavesOrWasInstalledAnewTakesNoValidKeyAlong() throws IOException {
+        String[] steps = {"keys which host2 had must change", "keys of the administrator", "revoke the former key"};
+        server.text("GET /datastores/fast", 200, json("""
+                {'name':'fast','cluster':{'id':'c'},'ceph':{'fsid':'f'},
+                 'cephStatus':{'osds':[{'host':'host1'},{'host':'host2'},{'host':'host3'},{'host':'host4'}]}}"""));
+        sites("", "", "", "");
+        for (String number : List.of("1", "3", "4")) {
+            answer("survey" + number, "= network 203.0.113.0/24\n= fsid f\n= member fast host" + number);
+        }
+        assertThat(datastore("expand fast --hosts host2 --disk /dev/sdb --preview")
+                        .out())
+                .containsSubsequence(steps);
+        assertThat(datastore("expand fast --hosts host3 --disk /dev/sdb --preview")
+                        .out())
+                .contains("format")
+                .doesNotContain("key");
+
+        usage(10);
+        answer(
+                "usage",
+                Files.readString(folder.resolve("usage"))
+                        .replace(json("{'id':2,'status':'up'"), json("{'id':2,'status':'down'"))
+                        .replace(json("[0,1]}"), json("[0]},{'name':'host4','children':[1]}")));
+        assertThat(datastore("shrink fast --host host2 --preview").out()).containsSubsequence(steps);
+        refused("rotate-keys fast --yes", "this one does not: host2");
+    }
+
+    @Test
+    void theFormerKeyOfThePoolStaysValidWhileAGuestNeedsIt() throws IOException {
+        answer("survey1", "= member fast host1\n= fsid f");
+        answer("keys_due", json("= due {'holdfast/keys-due':'holdfast-2'}"));
+        answer("users", "= users client.admin client.holdfast client.holdfast-agent client.holdfast-2");
+        answer("sessions", json("= host1 [{'entity_name':'client.holdfast','global_id':7}]"));
+        answer("watchers", json("= web {'watchers':[{'client':7}]}"));
+        server.text("GET /datastores/fast", 200, json("""
+                        {'id':'d','name':'fast','ceph':{'fsid':'f','username':'holdfast-2'},
+                         'cephStatus':{'osds':[{'host':'host1'}]}}"""))
+                .text("PATCH /datastores/fast", 200, "{}")
+                .text("GET /vms", 200, json("{'items':[{'id':'v'}]}"))
+                .text("GET /vms/v", 200, json("""
+                        {'id':'v','name':'web1','state':'running','host':{'id':'h'},
+                         'disks':[{'datastore':{'id':'d'},'volume':'web'}]}"""))
+                .text(
+                        "GET /vms/v/move-targets",
+                        200,
+                        json("{'items':[{'fits':false,'reason':{'text':{'en':'No room'}}}]}"));
+        assertThat(datastore("rotate-keys fast --yes").err()).contains("stays valid", "web1: No room");
+        assertThat(changes()).containsExactly("pool_user 1");
+
+        answer("sessions", json("= host1 [{'entity_name':'client.holdfast-2','global_id':7}]"));
+        assertThat(datastore("rotate-keys fast --yes").exitCode()).isZero();
+        assertThat(changes()).containsExactly("pool_user 1", "pool_user 1", "remove_user 1", "keys_changed 1");
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.holdfast.lab.kvm.PassthroughStory;
 import io.holdfast.lab.management.HealingStory;
 import io.holdfast.lab.management.NodesStory;
 import io.holdfast.lab.planes.PlanesBench;
+import io.holdfast.lab.setups.CephKeysStory;
 import io.holdfast.lab.setups.CephLifeStory;
 import io.holdfast.lab.setups.CephUpgradeStory;
 import io.holdfast.lab.setups.HostNetworksStory;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Command;
             SelftestStory.Run.class,
             RemediesStory.Run.class,
             AgedStory.Run.class,
+            CephKeysStory.class,
             CephLifeStory.class,
             CephUpgradeStory.class,
             ReleaseUpgradeStory.class,

@@ -7,7 +7,8 @@ import io.holdfast.simulator.world.World;
 import java.util.List;
 
 /**
- * When all faults are over and everything runs, no alarm is left but a missing watchdog and the last minute of a clone.
+ * When all faults are over and everything runs, no alarm is left but a missing watchdog, the last minute of a clone,
+ * and the key that a replaced machine knows.
  */
 public final class AlarmsEnd implements Invariant {
     @Override
@@ -23,6 +24,7 @@ public final class AlarmsEnd implements Invariant {
         return world.database.stored().alarms().values().stream()
                 .filter(alarm ->
                         alarm.message() != Message.ALARM_NO_WATCHDOG && alarm.message() != Message.ALARM_TWO_MACHINES)
+                .filter(alarm -> alarm.message() != Message.ALARM_CEPH_OLD_KEY)
                 .map(Alarm::key)
                 .toList();
     }

@@ -29,14 +29,16 @@ public final class Rados implements AutoCloseable {
                     + " in Debian 12 and 13, type on a Ceph node \"ceph mon set auth_allowed_ciphers aes,aes256k\", and make"
                     + " a new user with --key-type=aes. That leaves CVE-2025-30156 open: see \"holdfast help ceph\"";
 
+    private static final int NO_RIGHT = -1;
+    private static final int WRONG_KEY = -13;
     static final int NOT_FOUND = -2;
     static final int TIMED_OUT = -110;
     private static final Map<Integer, String> ERRORS = Map.of(
-            -1,
+            NO_RIGHT,
             "the user lacks the right",
             NOT_FOUND,
             "it does not exist",
-            -13,
+            WRONG_KEY,
             "the key is wrong, or the user lacks the right",
             -16,
             "it is in use",
@@ -58,6 +60,7 @@ public final class Rados implements AutoCloseable {
     private final String pool;
     private MemorySegment cluster = MemorySegment.NULL;
     private MemorySegment io = MemorySegment.NULL;
+    private int loginResult;
 
     private Rados(String pool) {
         this.pool = pool;
@@ -80,6 +83,17 @@ public final class Rados implements AutoCloseable {
         } catch (IOException | IllegalStateException e) {
             rados.close();
             throw new IOException(e.getMessage() + (pool.getKey().startsWith(AES256K) ? NEWER_KEY : ""), e);
+        }
+    }
+
+    /** A monitor has answered that it does not know this user with this key. */
+    static boolean refuses(CephPool pool) {
+        Rados rados = new Rados(pool.getPool());
+        try (rados) {
+            rados.open(pool, 2);
+            return false;
+        } catch (IOException | IllegalStateException failed) {
+            return rados.loginResult == NO_RIGHT || rados.loginResult == WRONG_KEY;
         }
     }
 
@@ -109,7 +123,8 @@ public final class Rados implements AutoCloseable {
                         "set " + setting.getKey(),
                         LibCeph.call("rados_conf_set", cluster, setting.getKey(), setting.getValue()));
             }
-            check("log in at " + monitors, LibCeph.call("rados_connect", cluster));
+            loginResult = LibCeph.call("rados_connect", cluster);
+            check("log in at " + monitors, loginResult);
             if (!asked.getFsid().isEmpty() && !asked.getFsid().equals(fsid())) {
                 throw new IOException(monitors + " is Ceph cluster " + fsid() + ", not " + asked.getFsid());
             }

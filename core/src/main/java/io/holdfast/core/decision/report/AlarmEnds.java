@@ -76,7 +76,7 @@ public final class AlarmEnds {
             case ALARM_NO_NETWORK_LIMIT -> !MissingTuning.lacksNetworkLimit(turn, new VmId(alarm.subject()));
             case ALARM_NFS_UNSAFE -> leaseIs(turn, alarm, UnsafeMounts::safe);
             case ALARM_SAN_METADATA -> SanMetadata.roomy(turn, new DatastoreId(alarm.subject()));
-            case ALARM_DATASTORE_COPIES, ALARM_CEPH_SITE ->
+            case ALARM_DATASTORE_COPIES, ALARM_CEPH_SITE, ALARM_CEPH_OLD_KEY ->
                 !turn.datastores().containsKey(new DatastoreId(alarm.subject()));
             case ALARM_CEPH_ONLY_COPY, ALARM_CEPH_WITHDRAWN -> OnlyCopies.gone(turn, alarm.subject());
             case ALARM_STRANGER -> Strangers.gone(turn, new HostId(alarm.subject()));

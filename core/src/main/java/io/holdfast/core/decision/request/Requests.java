@@ -18,6 +18,7 @@ import io.holdfast.core.decision.movement.HaPause;
 import io.holdfast.core.decision.movement.HostMaintenance;
 import io.holdfast.core.decision.operations.RequestedOperation;
 import io.holdfast.core.decision.placement.LeaseInForce;
+import io.holdfast.core.decision.report.KnownKeys;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Host;
@@ -84,6 +85,7 @@ public final class Requests {
         if (rejected == null) {
             DeviceRequests.settleLoans(turn);
             LeftoverSnapshots.handOn(turn);
+            KnownKeys.follow(turn, former, request);
             RequestText text = before != null ? before : RequestText.of(turn, request);
             String[] words = Removals.words(actor, text.what().asArgument(), text.subject(), removed);
             turn.tell(Message.OPERATOR_DID, text.about(), words);

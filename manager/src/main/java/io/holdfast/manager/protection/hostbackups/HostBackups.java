@@ -2,6 +2,7 @@ package io.holdfast.manager.protection.hostbackups;
 
 import com.google.protobuf.ByteString;
 import io.holdfast.core.State;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.readiness.Check;
@@ -35,12 +36,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Backs the leading manager up to two other hosts, without a schedule: once a day, and when a host has joined or left,
- * because a restored manager can't adopt the guests of a host that it does not know.
+ * because a restored manager can't adopt the guests of a host that it does not know. Another user of a Ceph pool counts
+ * too, for the former one is revoked.
  */
 public final class HostBackups {
     private static final Logger LOG = LoggerFactory.getLogger(HostBackups.class);
@@ -67,7 +70,7 @@ public final class HostBackups {
     private final BackupKey key;
     private final StandingAlarms alarms;
 
-    /** It names the hosts that the last backup knows, and bears its time. */
+    /** It names the hosts and the users of Ceph that the last backup knows, and bears its time. */
     private final Path mark;
 
     private int failures;
@@ -111,8 +114,8 @@ public final class HostBackups {
     private void backUpIfDue(List<State> states) throws IOException, InterruptedException {
         long now = frame.wallMillis();
         String hosts = states.stream()
-                .flatMap(state -> state.hosts().keySet().stream())
-                .map(host -> host.value() + "\n")
+                .flatMap(state -> Stream.concat(state.hosts().keySet().stream().map(HostId::value), cephUsers(state)))
+                .map(line -> line + "\n")
                 .sorted()
                 .collect(Collectors.joining());
         boolean fresh = Files.exists(mark)
@@ -135,6 +138,13 @@ public final class HostBackups {
                 Files.setLastModifiedTime(mark, FileTime.fromMillis(now));
             }
         }
+    }
+
+    private static Stream<String> cephUsers(State state) {
+        return state.datastores().values().stream()
+                .flatMap(datastore -> datastore.location() instanceof Datastore.Location.Ceph ceph
+                        ? Stream.of(datastore.id().value() + " " + ceph.user())
+                        : Stream.empty());
     }
 
     /** By name, so that a person can tell where the backups lie. */

@@ -4,6 +4,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.ceph.PoolRules;
 import io.holdfast.core.decision.placement.Grants;
 import io.holdfast.core.inventory.Datastore;
+import io.holdfast.core.inventory.Host;
 import io.holdfast.core.settings.LeaseProfile;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Sentence;
@@ -130,7 +131,7 @@ public final class CephFields {
     static Datastore.Location tried(State state, Datastore datastore, Datastore.Location next, HostCalls calls) {
         Datastore changed = new Datastore(datastore.id(), datastore.name(), next);
         status(state, changed, calls);
-        List<String> unreached = oldWayStays(datastore.location(), next)
+        List<String> unreached = oldWayStays(state, datastore.location(), next)
                 ? new DatastoreProbe(calls).unreachedByConnected(state, changed)
                 : new DatastoreProbe(calls).unreached(state, changed);
         if (!unreached.isEmpty()) {
@@ -140,12 +141,19 @@ public final class CephFields {
         return next;
     }
 
-    /** A host that is away loses nothing by this change. So a dead host does not keep its monitor on the list. */
-    private static boolean oldWayStays(Datastore.Location before, Datastore.Location after) {
+    /**
+     * A host that is away loses nothing by this change: it keeps its login, or has no guest. So a dead host keeps
+     * neither its monitor on the list, nor the key that it knows in use.
+     */
+    private static boolean oldWayStays(State state, Datastore.Location before, Datastore.Location after) {
+        List<Host> connected = HostCalls.connected(state);
+        boolean noGuestAway = state.hosts().values().stream()
+                .allMatch(host ->
+                        connected.contains(host) || state.liveOn(host.id()).isEmpty());
         return before instanceof Datastore.Location.Ceph old
                 && after instanceof Datastore.Location.Ceph next
-                && old.user().equals(next.user())
-                && old.sealedKey().equals(next.sealedKey())
+                && (noGuestAway
+                        || (old.user().equals(next.user()) && old.sealedKey().equals(next.sealedKey())))
                 && !Collections.disjoint(old.monitors(), next.monitors());
     }
 
