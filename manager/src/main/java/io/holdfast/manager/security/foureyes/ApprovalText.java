@@ -6,5 +6,7 @@ import io.holdfast.manager.frame.problem.Catalogue;
 enum ApprovalText implements Catalogue {
     ASKS,
     WITH_ALL,
-    WITH_SOME
+    WITH_SOME,
+    CARRIED_OUT,
+    DOWNLOAD_AGAIN
 }

@@ -116,11 +116,14 @@ final class SecondPerson {
         String summary = held.summary();
         String sealed = held.seal(frame.box());
         String emergency = Doorkeeper.emergency(context);
+        String then = (operation.startsWith("GET ") ? ApprovalText.DOWNLOAD_AGAIN : ApprovalText.CARRIED_OUT)
+                .of()
+                .asArgument();
         AtomicReference<@Nullable Reminder> first = new AtomicReference<>();
         RecordWrites.changing(() -> {
             switch (AuditedRequest.aside(() -> eyes.agree(caller, subject, summary, sealed, emergency))) {
                 case FourEyes.Verdict.Waits _ ->
-                    throw ProblemException.of(AccessProblem.SECOND_PERSON, summary, held.id());
+                    throw ProblemException.of(AccessProblem.SECOND_PERSON, summary, held.id(), then);
                 case FourEyes.Verdict.NoPerson _ -> throw ProblemException.of(AccessProblem.ROOT_ALONE, summary);
                 case FourEyes.Verdict.Go go -> first.set(go.first());
             }
