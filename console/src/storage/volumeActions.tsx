@@ -5,6 +5,7 @@ import { store } from "../api/store";
 import { FormDialog } from "../common/FormDialog";
 import { someNames } from "../common/someNames";
 import { useWords } from "../common/Words";
+import { DeleteLeftovers } from "./DeleteLeftovers";
 import { ImageName } from "./ImageFields";
 import { MoveVolume } from "./MoveVolume";
 import { isShared, type Volume } from "./volumes";
@@ -34,6 +35,17 @@ export const volumeActions: Action<Volume>[] = [
     place: placeOfVolume,
     isShown: (volume) => !volume.partOf && (volume.image || isShared(volume) || volume.vms.length === 0),
     Dialog: MoveVolume,
+  },
+  {
+    key: "deleteLeftovers",
+    label: (words) => words.t("volumeAction.deleteLeftovers"),
+    icon: <DeleteOutlined />,
+    group: "delete",
+    role: "operator",
+    place: placeOfVolume,
+    isDanger: true,
+    isShown: (volume) => !!volume.leftoverSnapshots?.length,
+    Dialog: DeleteLeftovers,
   },
   {
     key: "delete",

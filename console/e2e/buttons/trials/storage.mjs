@@ -100,6 +100,24 @@ export async function datastoreIsEvacuated({ person, manager }) {
   await manager.ask("DELETE", "/datastores/annex");
 }
 
+export async function snapshotsOfADeletedVm({ person, manager }) {
+  await manager.addVm("bygone");
+  await manager.disksAreReady("bygone");
+  await manager.post("/vms/bygone/snapshots", { name: "relic" });
+  await manager.until("/vms/bygone/snapshots", ({ items }) => items[0]?.stage === "ready");
+  await manager.vmIs("bygone", "stopped");
+  await manager.delete("/vms/bygone");
+  await person.open("/volumes");
+  await person.rightClick(person.row("bygone-disk0"), "deleteLeftovers");
+  await person.dialog().getByRole("checkbox", { name: "relic" }).check();
+  await person.submit("DeleteLeftovers POST /volumes/{volume}/actions/delete-snapshots");
+  await manager.until(
+    "/volumes?search=bygone",
+    ({ items }) => items.length === 1 && !items[0].leftoverSnapshots.length,
+  );
+  await manager.delete("/volumes/bygone-disk0");
+}
+
 export async function images({ person, manager, scene }) {
   await person.open("/volumes");
   const chooser = person.page.waitForEvent("filechooser");

@@ -1602,6 +1602,27 @@ paths:
       responses:
         '202': {description: 'Begun; follow `taskId`', content: {application/json: {schema: {$ref: '#/components/schemas/Volume'}}}}
         default: {$ref: '#/components/responses/Problem'}
+  /volumes/{volume}/actions/delete-snapshots:
+    parameters: [{$ref: '#/components/parameters/Volume'}]
+    post:
+      operationId: deleteLeftoverSnapshots
+      x-role: operator
+      x-scope: cluster
+      summary: Delete snapshots that a deleted VM has left in a volume
+      description: Each volume that holds one of them is copied without them within its datastore, also under a running guest. The copy takes its id and its name, and the original is deleted.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [snapshots]
+              properties:
+                snapshots: {type: array, minItems: 1, items: {type: string}, description: 'From the volume''s `leftoverSnapshots`'}
+      responses:
+        '202': {description: 'Begun; follow `taskId`', content: {application/json: {schema: {$ref: '#/components/schemas/Volume'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /volumes/{volume}/actions/change-cluster:
     parameters: [{$ref: '#/components/parameters/Volume'}]
     post:
@@ -4626,7 +4647,7 @@ components:
         replaced: {type: boolean, description: 'It is the copy that a move has left. A VM gets it only with `allowReplaced`.'}
         replacedBy: {$ref: '#/components/schemas/Reference', description: 'Of such a copy: the volume with its data, while that exists'}
         firstSizeBytes: {type: integer, description: 'Only of one that has grown: its size before'}
-        leftoverSnapshots: {type: array, items: {type: string}, description: 'Names of snapshots of a deleted VM that still take room in it. A VM inherits them when it has all their volumes, and the same first disk. They go with the volume.'}
+        leftoverSnapshots: {type: array, items: {type: string}, description: 'Names of snapshots of a deleted VM that still take room in it. A VM inherits them when it has all their volumes, and the same first disk. They go with the volume, or by its action `delete-snapshots`.'}
         template:
           type: object
           description: Only of an image that was made of a VM. A new VM whose first disk begins with it gets this, unless its request names something else.

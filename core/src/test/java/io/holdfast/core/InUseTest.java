@@ -11,6 +11,7 @@ import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.snapshots.KeptSnapshots;
 import io.holdfast.core.snapshots.MovedSnapshots;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Snapshot;
@@ -185,6 +186,43 @@ class InUseTest {
         assertThat(snapshot())
                 .extracting(Snapshot::vm, Snapshot::stage, Snapshot::name, Snapshot::disks)
                 .containsExactly(heir.id(), Snapshot.Stage.READY, "before-2", List.of(disks.getFirst(), data));
+    }
+
+    @Test
+    void aDeletedVmsSnapshotThatIsGivenUpGoesWithTheOriginalsOfItsVolumes() {
+        List<Disk> disks = List.of(made("a"), made("b"));
+        snapshotted(disks);
+        assertThat(ask(new Request.RemoveVm(VM))).isNull();
+        assertThat(KeptSnapshots.staysBehind(world.state.stored(), disks.subList(1, 2)))
+                .extracting(Rejected::arguments)
+                .isEqualTo(List.of("b", "before"));
+
+        moveWithin("a", "a2");
+        assertThat(ask(new Request.DeleteSnapshot(SNAPSHOT))).isEqualTo(Refusal.REJECT_VOLUME_READ);
+        assertThat(finish("a2", "a")).as("an ordinary move keeps its original").isEqualTo(Volume.Stage.READY);
+
+        assertThat(ask(new Request.DeleteSnapshot(SNAPSHOT))).isNull();
+        assertThat(KeptSnapshots.staysBehind(world.state.stored(), disks)).isNull();
+        for (String old : List.of("a2", "b")) {
+            assertThat(world.state.snapshots()).containsKey(SNAPSHOT);
+            moveWithin(old, old + "-clean");
+            assertThat(finish(old + "-clean", old)).isEqualTo(Volume.Stage.DELETING);
+            world.request(new Request.ForgetVolume(new VolumeId(old)));
+        }
+        assertThat(world.state.snapshots()).isEmpty();
+    }
+
+    private void moveWithin(String from, String to) {
+        Volume.Source.Copy original = new Volume.Source.Copy(FOLDER, from, DiskFormat.QCOW2);
+        assertThat(ask(new Request.AddVolume(volume(to).madeOf(new Volume.Source.Relocation(original)))))
+                .isNull();
+    }
+
+    /** Gives the stage of the original. */
+    private Volume.Stage finish(String copy, String original) {
+        world.request(new Request.FinishVolume(new VolumeId(copy), DiskFormat.QCOW2, 1 << 20, ""));
+        return Objects.requireNonNull(world.state.volumes().get(new VolumeId(original)))
+                .stage();
     }
 
     private Disk made(String name) {

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.manager.BuiltCommandLine.Said;
 import io.holdfast.manager.RestClient.Answer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -108,6 +110,7 @@ class FourEyesTest {
             DELETE /vms/kept |
             DELETE /volumes/kept-disk0 |
             DELETE /vms/kept/snapshots/before |
+            POST /volumes/kept-disk0/actions/delete-snapshots | {'snapshots': ['before']}
             POST /vms/kept/snapshots/before/actions/revert |
             POST /volumes | {'datastore': 'shared', 'replaces': {'vm': 'kept', 'disk': 'disk0', 'discardMemory': true}}
             POST /volumes/kept-disk0/actions/move | {'datastore': 'shared', 'discardMemory': true}
@@ -173,7 +176,11 @@ class FourEyesTest {
         String export = "GET /vms/desk/ova/content?withTpm=true";
         JsonNode approval = held(export, null);
         assertThat(approval.at("/text/en").asText()).contains("with the keys in its TPM");
-        assertThat(ask(first, export, null).code()).isEqualTo(WAITS);
+        String cookie =
+                ask(first, export, null).headers().firstValue("Set-Cookie").orElseThrow();
+        assertThat(new String(Base64.getDecoder().decode(cookie.split("[=;]", -1)[1]), StandardCharsets.UTF_8))
+                .as("what the console shows after its link")
+                .contains("it takes two people", "Download it again when", "请再次下载");
 
         Said agreed =
                 type(secondToken, "approval approve " + approval.path("id").asText());

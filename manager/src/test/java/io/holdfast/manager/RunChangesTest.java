@@ -34,6 +34,7 @@ class RunChangesTest {
     @BeforeEach
     void hostsObey() {
         AGENTS.findings.diskWorkLasts = false;
+        AGENTS.mirrorsCatchUp = false;
         AGENTS.refuses = _ -> false;
         AGENTS.uncertain = _ -> false;
     }
@@ -173,6 +174,34 @@ class RunChangesTest {
         String task = "/tasks/" + revert.body().path("taskId").asText();
         await().until(() -> manager.get(task).body().hasNonNull("endedAt"));
         assertThat(manager.get(task).body().path("state").asText()).isEqualTo("done");
+    }
+
+    @Test
+    void snapshotsOfADeletedVmAreDeletedFromAFreeVolumeAndFromTheDiskOfARunningGuest() {
+        running("gone", "\"sizeBytes\": 1048576}, {\"datastore\": \"shared\", \"sizeBytes\": 1048576");
+        manager.post("/vms/gone/snapshots", "{\"name\": \"first\"}");
+        manager.post("/vms/gone/snapshots", "{\"name\": \"second\"}");
+        String delete = "/volumes/gone-disk0/actions/delete-snapshots";
+        String first = "{\"snapshots\": [\"first\"]}";
+        assertThat(manager.post(delete, first).code()).isEqualTo("no-leftovers");
+        manager.post("/vms/gone/actions/stop", "{\"force\": true}");
+        await().until(() -> manager.send("DELETE", "/vms/gone", null).status() == 204);
+        running("user", "\"sizeBytes\": 1048576}, {\"datastore\": \"shared\", \"volume\": \"gone-disk1\"");
+        assertThat(manager.post(delete, "{\"snapshots\": [\"first\", \"x\"]}").code())
+                .isEqualTo("unknown-leftover");
+        assertThat(manager.post(delete, "{\"snapshots\": []}").code()).isEqualTo("field-required");
+        JsonNode run = vm("user").path("run");
+
+        AGENTS.mirrorsCatchUp = true;
+        Answer begun = manager.post(delete, first);
+        assertThat(begun.status()).as("%s", begun.body()).isEqualTo(202);
+        await().untilAsserted(() -> {
+            AGENTS.advance(Duration.ofSeconds(2));
+            assertThat(manager.get("/volumes?search=gone-").items())
+                    .extracting(volume -> volume.path("name").asText() + volume.path("leftoverSnapshots"))
+                    .containsExactlyInAnyOrder("gone-disk0[\"second\"]", "gone-disk1[\"second\"]");
+        });
+        assertThat(vm("user").path("run")).isEqualTo(run);
     }
 
     private static JsonNode leftovers() {

@@ -11,6 +11,7 @@ import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.tasks.TaskCommands;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +32,7 @@ public final class VolumeCommands implements Runnable {
     @Override
     public void run() {
         throw root.wrong(
-                "say what to do with volumes: list, show, create, copy, migrate, resize, upload, download or delete");
+                "say what to do with volumes: list, show, create, copy, migrate, resize, upload, download, delete or delete-snapshots");
     }
 
     @Command(name = "list", description = "All disks and ISOs that Holdfast has made, and which VMs have them")
@@ -246,6 +247,26 @@ public final class VolumeCommands implements Runnable {
                 volume.encrypted() ? "volume.downloadedEncrypted" : "volume.downloaded",
                 file,
                 volume.format());
+    }
+
+    @Command(
+            name = "delete-snapshots",
+            description = "Deletes snapshots that a deleted VM has left in it; it is copied for that, also in use",
+            footer = {"", "Example: volume delete-snapshots web1-disk0 before-upgrade"})
+    int deleteSnapshots(
+            @Parameters(index = "0", paramLabel = "NAME", description = "Name or id") String name,
+            @Parameters(index = "1..*", paramLabel = "SNAPSHOT", description = "Default: all that volume show names")
+                    @Nullable
+                    List<String> snapshots) {
+        Session session = root.session();
+        String path = ApiClient.path("volumes", name);
+        Api.DeleteLeftoverSnapshotsRequest body = new Api.DeleteLeftoverSnapshotsRequest()
+                .snapshots(
+                        snapshots != null
+                                ? snapshots
+                                : session.api().read(path, Api.Volume::new).leftoverSnapshots());
+        String answer = session.api().post(path + "/actions/delete-snapshots", body.json());
+        return TaskCommands.follow(session, Json.parse(answer, Api.Volume::new).taskId(), null);
     }
 
     @Command(name = "delete", description = "Deletes it with all that it holds; refused while a VM has it")

@@ -191,6 +191,7 @@ public enum Phrase implements Wording {
     CORRECTED_SNAPSHOT_FOUND,
     REVERT_UNTOUCHED,
     REVERT_AGAIN,
+    SNAPSHOT_DISCARDED,
 
     // What a BMC says
     POWER_ON,

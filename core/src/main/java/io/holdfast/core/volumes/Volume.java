@@ -277,6 +277,13 @@ public record Volume(
         return moves ? copiedFrom() : null;
     }
 
+    /** That disk is moving to this volume, and has not failed to. */
+    public boolean isMoveOf(Disk disk) {
+        return movedFrom() instanceof Source.Copy from
+                && from.is(disk)
+                && !(source instanceof Source.Mirror mirror && mirror.step() == Source.Mirror.Step.FAILED);
+    }
+
     /** The disk lies in this volume. */
     public boolean is(Disk disk) {
         return datastore.equals(disk.datastore()) && file.equals(disk.volume());

@@ -62,6 +62,7 @@ public final class EvacuationStory {
 
     private void tell(Progress progress) {
         Cluster.step(progress, "keys", _ -> site.prepareForTestVms());
+        Cluster.step(progress, "snapshots of a deleted VM", _ -> deleteLeftovers());
         Cluster.step(progress, "guests and snapshots", _ -> prepare());
         Cluster.step(progress, "evacuate " + ONE, _ -> evacuate(ONE, TWO, true));
         Cluster.step(progress, "evacuate " + TWO, _ -> evacuate(TWO, ONE, false));
@@ -70,6 +71,43 @@ public final class EvacuationStory {
             reverts.forEach(Runnable::run);
             return reverts.size() + " snapshots hold their data";
         });
+    }
+
+    /** One of its volumes is free, and a running guest has the other. */
+    private String deleteLeftovers() {
+        String small =
+                " --cpu 1 --memory 32MiB --priority never --disk-bus virtio-blk --disk " + ONE + ":4MiB --disk " + ONE;
+        site.type("vm create past" + small + ":4MiB");
+        site.type("snapshot create past first");
+        site.type("snapshot create past second");
+        site.type("vm delete past");
+        site.type("vm create user" + small + ":past-disk1");
+        site.type("vm start user --wait");
+        long run = new Api.Vm(site.client().get("/vms/user")).run();
+
+        site.type("volume delete-snapshots past-disk0 first");
+        Waiting.until(
+                () -> site.client().items("/volumes?search=past-").size() == 2,
+                200,
+                site.patienceMillis(),
+                () -> "the originals stay");
+        for (String name : List.of("past-disk0", "past-disk1")) {
+            Api.Volume volume = new Api.Volume(site.client().get("/volumes/" + name));
+            LabException.require(volume.leftoverSnapshots().equals(List.of("second")), "wrong snapshots: " + volume);
+            if (site.storage() == Site.Storage.DIRECTORY) {
+                String folder = new Api.Datastore(site.client().get("/datastores/" + ONE))
+                        .sharedPath()
+                        .path();
+                String listed = Shell.run("qemu-img", "snapshot", "-U", "-l", folder + "/" + volume.file());
+                LabException.require(listed.split("holdfast-", -1).length == 2, name + " holds:\n" + listed);
+            }
+        }
+        Api.Vm user = new Api.Vm(site.client().get("/vms/user"));
+        LabException.require(user.state().equals("running") && user.run() == run, "the guest has not run on: " + user);
+        site.type("vm stop user --force --wait");
+        site.type("vm delete user --disks");
+        site.type("volume delete past-disk0");
+        return "one of two is gone from both volumes";
     }
 
     private String prepare() {

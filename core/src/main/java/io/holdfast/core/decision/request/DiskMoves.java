@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Moves a disk of a VM that is off to another datastore. The move is a copy, during which the VM does not start. One
  * transaction then calls the copy whole and gives it to the VM. So after a power cut the VM has either its old disk or
  * the whole new one. The same goes for a volume that is no one VM's disk, such as a template. The old volume stays
- * until a person deletes it, unless it is the plain original of an encrypted one. {@link DiskMirrors} moves the disks
- * of VMs that run.
+ * until a person deletes it, unless it is the plain original of an encrypted one, or moved only to lose snapshots.
+ * {@link DiskMirrors} moves the disks of VMs that run.
  */
 final class DiskMoves {
     private DiskMoves() {}
@@ -147,6 +147,9 @@ final class DiskMoves {
             if (volume.encrypted() && move.copy().keyId().isEmpty()) {
                 deletePlain(turn, volume.id());
             }
+        }
+        if (volume.movedFrom() instanceof Volume.Source.Copy from) {
+            LeftoverSnapshots.moved(turn, from, volume);
         }
     }
 

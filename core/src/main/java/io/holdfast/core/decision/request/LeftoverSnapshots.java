@@ -9,9 +9,13 @@ import io.holdfast.core.guests.Loans;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.snapshots.KeptSnapshots;
 import io.holdfast.core.text.Message;
+import io.holdfast.core.text.Phrase;
+import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.DrillCopy;
 import io.holdfast.core.volumes.Snapshot;
+import io.holdfast.core.volumes.Volume;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +24,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots of deleted VMs. They still lie in the disks. A whole one is kept until its disks are deleted, or a VM
+ * Snapshots of deleted VMs. They still lie in the disks. A whole one is kept until it or its disks are deleted, or a VM
  * inherits it. An unfinished one is removed by the runs of the disks' next VMs, for only a run may write to a disk.
  */
 final class LeftoverSnapshots {
@@ -113,6 +117,38 @@ final class LeftoverSnapshots {
 
     private static List<Object> file(Disk disk) {
         return List.of(disk.datastore(), disk.volume());
+    }
+
+    /** A person gives it up. A copy that has begun would take it along, and no record would say so. */
+    static @Nullable Rejected discard(StepDraft turn, Snapshot snapshot) {
+        for (Volume copy : turn.volumes().values()) {
+            if (copy.movedFrom() instanceof Volume.Source.Copy from
+                    && snapshot.disks().stream().anyMatch(copy::isMoveOf)) {
+                return Rejected.reject(
+                        Rejected.Code.NOT_NOW, "snapshot", Refusal.REJECT_VOLUME_READ, from.volume(), copy.name());
+            }
+        }
+        turn.change(new Change.PutSnapshot(
+                snapshot.to(Snapshot.Stage.DELETING, false).brokenOff(discarded())));
+        return null;
+    }
+
+    private static String discarded() {
+        return Phrase.SNAPSHOT_DISCARDED.asArgument();
+    }
+
+    /** Follows each move. One within a datastore that has left such a snapshot behind was made for that. */
+    static void moved(StepDraft turn, Volume.Source.Copy from, Volume to) {
+        if (!from.datastore().equals(to.datastore())
+                || KeptSnapshots.in(turn.stored(), from::is).stream()
+                        .noneMatch(snapshot -> snapshot.problem().equals(discarded()))) {
+            return;
+        }
+        for (Volume old : List.copyOf(turn.volumes().values())) {
+            if (old.is(from) && old.lineage().replaced()) {
+                Rejected _ = VolumeRequests.delete(turn, old.id()); // What still needs it keeps it, as an old copy.
+            }
+        }
     }
 
     static @Nullable Rejected forget(StepDraft turn, Request.ForgetLeftover forget) {

@@ -163,8 +163,11 @@ final class SnapshotRequests {
     static @Nullable Rejected delete(StepDraft turn, SnapshotId id) {
         Snapshot snapshot = turn.snapshots().get(id);
         Vm vm = snapshot == null ? null : turn.vms().get(snapshot.vm());
-        if (snapshot == null || vm == null) {
+        if (snapshot == null) {
             return unknown(id);
+        }
+        if (vm == null) {
+            return LeftoverSnapshots.discard(turn, snapshot);
         }
         Rejected wrong = Rejected.first(
                 OperationTable.refusal(turn, VmOperation.DELETE_SNAPSHOT, vm), SnapshotHolds.copied(turn, snapshot));
@@ -364,7 +367,10 @@ final class SnapshotRequests {
 
     static String name(StepDraft turn, SnapshotId id) {
         Snapshot snapshot = turn.snapshots().get(id);
-        return snapshot == null ? id.value() : turn.name(snapshot.vm()) + "/" + snapshot.name();
+        if (snapshot == null) {
+            return id.value();
+        }
+        return (turn.vms().containsKey(snapshot.vm()) ? turn.name(snapshot.vm()) + "/" : "") + snapshot.name();
     }
 
     static Rejected unknown(SnapshotId id) {

@@ -240,6 +240,7 @@ public final class Permissions {
             viewer            GET    /volumes                                        folder
             operator          POST   /volumes                                        cluster  two-if
             operator          POST   /volumes/{volume}/actions/move                  cluster  two-if
+            operator          POST   /volumes/{volume}/actions/delete-snapshots      cluster  two
             administrator     POST   /volumes/{volume}/actions/change-cluster                 one
             viewer            GET    /volumes/{volume}                               folder
             operator          GET    /volumes/{volume}/content                       cluster

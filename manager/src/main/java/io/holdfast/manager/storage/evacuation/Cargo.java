@@ -11,7 +11,6 @@ import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
-import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
@@ -126,10 +125,7 @@ record Cargo(
         Volume copy;
         if (vm != null && disk != null) {
             requireSettled(state, vm, operations);
-            String temporary = MoveTargets.name(state, id, vm.name(), disk.id(), target);
-            copy = Succession.unnamed(MoveTargets.keepIdentity(
-                    state,
-                    MoveTargets.forDisk(state, id, temporary, vm, disk, target).encryptedWith(disk.keyId())));
+            copy = MoveTargets.forDiskUnderItsName(state, id, vm, disk, target);
         } else if (volume != null) {
             copy = MoveTargets.forVolume(state, id, volume, target);
         } else {

@@ -122,13 +122,18 @@ public final class LeftoverTimer {
             for (Disk disk :
                     placement != null && placement.live() && !vm.sharesDisks() ? vm.disks() : List.<Disk>of()) {
                 List<Snapshot> left = byFile.get(file(disk));
-                if (left != null && !disk.readOnly()) {
+                if (left != null && !disk.readOnly() && !moves(state, disk)) {
                     found.put(
                             file(disk),
                             () -> left.forEach(each -> snapshots.deleteLeftover(loop, store, each, disk, vm.id())));
                 }
             }
         }
+    }
+
+    /** Its copy reads the other snapshots, and leaves these behind anyway. */
+    private static boolean moves(State state, Disk disk) {
+        return state.volumes().values().stream().anyMatch(copy -> copy.isMoveOf(disk));
     }
 
     private static List<Object> file(Disk disk) {

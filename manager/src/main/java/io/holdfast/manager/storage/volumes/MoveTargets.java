@@ -34,6 +34,13 @@ public final class MoveTargets {
                 .madeOf(source);
     }
 
+    /** Returns the whole target for a disk of one VM that keeps its name and its key. */
+    public static Volume forDiskUnderItsName(State state, String id, Vm vm, Disk disk, Datastore target) {
+        String temporary = name(state, id, vm.name(), disk.id(), target);
+        return Succession.unnamed(keepIdentity(
+                state, forDisk(state, id, temporary, vm, disk, target).encryptedWith(disk.keyId())));
+    }
+
     /** Returns the name that a target has until it takes that of its original. */
     public static String name(State state, String id, String stem, String what, Datastore target) {
         // A dot would make the rest of the name the file's ending.

@@ -22,5 +22,7 @@ enum VolumeText implements Catalogue {
     UPLOAD_GIVEN_UP,
     ISO_MOVE_UNREADABLE,
     MOVE_LOSES_MEMORY,
+    NO_LEFTOVERS,
+    UNKNOWN_LEFTOVER,
     VOLUME_IS_THERE
 }

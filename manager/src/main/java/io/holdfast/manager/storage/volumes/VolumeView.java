@@ -3,6 +3,7 @@ package io.holdfast.manager.storage.volumes;
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.snapshots.KeptSnapshots;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Template;
 import io.holdfast.core.volumes.Volume;
@@ -71,9 +72,7 @@ public final class VolumeView {
                 .filter(vm -> volume.usedBy(vm) && rights.sees(state, vm))
                 .map(vm -> References.vm(state, vm.id()))
                 .toList();
-        List<String> leftovers = state.snapshots().values().stream()
-                .filter(snapshot -> !state.vms().containsKey(snapshot.vm())
-                        && snapshot.disks().stream().anyMatch(volume::is))
+        List<String> leftovers = KeptSnapshots.in(state.stored(), volume::is).stream()
                 .map(Snapshot::name)
                 .toList();
         return result.vms(users).leftoverSnapshots(leftovers);

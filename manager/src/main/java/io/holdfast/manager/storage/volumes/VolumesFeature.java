@@ -44,6 +44,7 @@ public record VolumesFeature(
         frame.serve(
                 new VolumeRoutes(clusters, frame.directory(), frame.writes(), works, maker, runs, frame.tasks(), usage)
                         .routes());
+        frame.serve(new LeftoverDeletion(frame, works).routes());
         frame.serve(new VmEncryption(frame, works).routes());
         List.of(TaskKind.COPY, TaskKind.FETCH, TaskKind.DISK_MOVE, TaskKind.ENCRYPTION, TaskKind.RESTORE)
                 .forEach(kind -> frame.tasks().follow(kind, new VolumeTask(maker)));
