@@ -129,6 +129,7 @@ it.each([
 });
 
 it("a VM that is off says that the copy of its disk rests", async () => {
+  managerAnswers({});
   const detail = { ...apiVm("web1", "host1"), state: "stopped" as const, copyRests: true };
   await show(<Notices vm={adaptVm(detail)} detail={detail} />);
   await screen.findByText(/goes on only while it runs/);

@@ -40,6 +40,7 @@ import io.holdfast.protocol.agent.WorkOnDisks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -432,8 +433,20 @@ class CephTest extends CephRig {
             two.manager().welcome(told.build());
             await().atMost(SOON).until(() -> stored().getWitnesses() == user.length());
             assertThat(stored().getDatastores(0).getCeph().getUser()).isEqualTo(user.replace("revoked", "holdfast"));
+            if (user.equals("admin")) {
+                await("agent and keeper let the former user go")
+                        .atMost(SOON)
+                        .until(() -> usersOfHostTwo().equals(Set.of("client.admin")));
+            }
         }
         two.manager().welcome(welcome(2, 300_000));
+    }
+
+    private Set<String> usersOfHostTwo() throws Exception {
+        return JsonParser.parseString(ceph("ceph tell mon.a sessions -f json")).getAsJsonArray().asList().stream()
+                .filter(session -> session.toString().contains("10.99.2.12:"))
+                .map(session -> session.getAsJsonObject().get("entity_name").getAsString())
+                .collect(Collectors.toSet());
     }
 
     private static Welcome stored() throws IOException {

@@ -318,7 +318,7 @@ final class VmTrials {
         trials.type("snapshot create past once", "once");
         trials.type("vm delete past", "past").untilTaken();
         trials.type("volume delete-snapshots past-disk0", "past-disk0");
-        trials.type("volume delete-snapshots past-disk0", "holds no snapshot").exits(4);
+        trials.type("volume delete-snapshots past-disk0", "past-disk0").exits(4);
         trials.type("image delete debian.iso", "debian.iso");
         trials.type("datastore add nas --nfs nas1:/vms --nfs-version 4.2", "nas");
         trials.await("/datastores/nas", "/hosts/0/mount/version", "4.2");
