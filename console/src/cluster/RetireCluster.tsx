@@ -6,10 +6,10 @@ import { someNames } from "../common/someNames";
 import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Cluster } from "../model/types";
-import { useDatastore, useNetworks, useTarget } from "../vms/targetCluster";
+import { RestartReasons, useDatastore, useGuest, useNetworks, useTarget } from "../vms/targetCluster";
 import { type DialogProps, VmDialog } from "../vms/VmDialog";
 
-const outcomes: Schemas["RetirementItem"]["outcome"][] = ["restart", "move", "remove"];
+const outcomes: Schemas["RetirementItem"]["outcome"][] = ["restart", "pause", "move", "remove"];
 
 /** Shows what would move and be removed, and begins the task once nothing blocks it. */
 export function RetireCluster({ things, onClose }: DialogProps<Cluster>) {
@@ -23,7 +23,8 @@ export function RetireCluster({ things, onClose }: DialogProps<Cluster>) {
   const { lacking, networks, networkFields } = useNetworks(homeNetworks, target);
   const [discardMemory, setDiscardMemory] = useState(false);
   const [keepHosts, setKeepHosts] = useState(false);
-  const body = { to: target?.id ?? "", datastore, networks, discardMemory, keepHosts };
+  const { guest, guestField } = useGuest();
+  const body = { to: target?.id ?? "", datastore, networks, discardMemory, guest, keepHosts };
   const { data: preview, error } = useQuery({
     queryKey: ["retirement", path, body],
     queryFn: async ({ signal }) => {
@@ -52,6 +53,7 @@ export function RetireCluster({ things, onClose }: DialogProps<Cluster>) {
       {field}
       {datastoreField}
       {networkFields(blockers.length > 0 || networks.length > 0 ? homeNetworks : lacking)}
+      {guestField}
       <Form.Item>
         <Checkbox checked={keepHosts} onChange={(event) => setKeepHosts(event.target.checked)}>
           {words.t("retirement.keepHosts")}
@@ -65,6 +67,7 @@ export function RetireCluster({ things, onClose }: DialogProps<Cluster>) {
         const values = { number: items.length, names: someNames(items) };
         return items.length > 0 ? <p key={outcome}>{words.t(`retirement.${outcome}`, values)}</p> : null;
       })}
+      <RestartReasons of={preview?.items ?? []} />
       {error ? <Alert type="error" title={error.message} /> : null}
       {blockers.length > 0 ? (
         <Alert

@@ -52,6 +52,24 @@ it("lets a person name a network that the target has, to accept how it filters",
   );
 });
 
+it("says which guests pause, why others restart, and sends the choice", async () => {
+  const sent: unknown[] = [];
+  vi.stubGlobal("fetch", async (request: Request) => {
+    if (request.method === "POST") sent.push(await request.json());
+    const pauses = request.url.includes("/web/") || request.url.includes("guest=pause");
+    const whyRestart = pauses ? undefined : { text: { en: "db is large.", zh: "内存较大。" } };
+    return Response.json({ items: [], pauses, restarts: !pauses, whyRestart, partners: [], blockers: [] });
+  });
+  await show(<ChangeVmCluster things={[thing("web"), thing("db")] as Vm[]} onClose={() => {}} />);
+  await screen.findByText("db is large.");
+  screen.getByText(/do not reboot: 1/);
+  fireEvent.mouseDown(screen.getByLabelText("Running guests"));
+  fireEvent.click(await screen.findByTitle("Pause, or stay in the cluster"));
+  await screen.findByText(/do not reboot: 2/);
+  submit();
+  await waitFor(() => expect(sent).toMatchObject([{ guest: "pause" }, { guest: "pause" }]));
+});
+
 it("begins one task for VMs that are tied together", async () => {
   const sent = listen();
   await show(<ChangeVmCluster things={[thing("left"), thing("right"), thing("web")] as Vm[]} onClose={() => {}} />);

@@ -6,10 +6,11 @@ import { useWords } from "../common/Words";
 import { useFormats } from "../i18n/format";
 import type { Host, Vm } from "../model/types";
 import type { Volume } from "../storage/volumes";
-import { useDatastore, useNetworks, useTarget } from "./targetCluster";
+import { RestartReasons, useDatastore, useGuest, useNetworks, useTarget } from "./targetCluster";
 import { type DialogProps, VmDialog } from "./VmDialog";
 
-interface Judged extends Pick<Schemas["ClusterChangePreview"], "restarts" | "blockers"> {
+interface Judged extends Pick<Schemas["ClusterChangePreview"], "restarts" | "pauses" | "blockers"> {
+  whyRestart: Schemas["Text"] | undefined;
   vm: Vm;
   /** The VM whose task takes this one along; absent: it has no partners, or not all are selected. */
   leader: Vm | undefined;
@@ -21,25 +22,33 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
   const { target, homes, field } = useTarget(vms);
   const cluster = target?.id ?? "";
   const [discardMemory, setDiscardMemory] = useState(false);
+  const { guest, guestField } = useGuest();
   const { datastore, datastoreField } = useDatastore(target?.id);
   const homeNetworks = [...new Set(homes.flatMap((home) => home.networks))];
   const { lacking, networks, networkFields } = useNetworks(homeNetworks, target);
   const preview = useQuery({
-    queryKey: ["change-cluster", cluster, vms.map(({ id }) => id), datastore, networks, discardMemory],
+    queryKey: ["change-cluster", cluster, vms.map(({ id }) => id), datastore, networks, discardMemory, guest],
     // One after the other: a selection may be large.
     queryFn: async ({ signal }) => {
-      const query = { cluster, datastore, networks: networks.join(",") || undefined, discardMemory };
+      const query = { cluster, datastore, networks: networks.join(",") || undefined, discardMemory, guest };
       const ask = async (vm: Vm, withPartners: boolean) => {
         const params = { path: { vm: vm.id }, query: { ...query, withPartners } };
         return unwrap("preview", await client.GET("/vms/{vm}/cluster-change", { params, signal }));
       };
       const answers: Judged[] = [];
       for (const vm of vms) {
-        const { partners, restarts, ...alone } = await ask(vm, false);
+        const { partners, restarts, pauses, whyRestart, ...alone } = await ask(vm, false);
         const isWhole = partners.length > 0 && partners.every(({ id }) => vms.some((each) => each.id === id));
         const earlier = isWhole ? answers.find((each) => partners.some(({ id }) => id === each.vm.id)) : undefined;
         const { blockers } = earlier ?? (isWhole ? await ask(vm, true) : alone);
-        answers.push({ vm, restarts, blockers, leader: isWhole ? (earlier?.leader ?? vm) : undefined });
+        answers.push({
+          vm,
+          restarts,
+          pauses,
+          whyRestart,
+          blockers,
+          leader: isWhole ? (earlier?.leader ?? vm) : undefined,
+        });
       }
       return answers;
     },
@@ -53,8 +62,9 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
   // A network of the same name blocks if it filters otherwise there. To choose it accepts that.
   const choices = blockers.size > 0 || networks.length > 0 ? homeNetworks : lacking;
   const restarts = free.filter((answer) => answer.restarts).length;
+  const pauses = free.filter((answer) => answer.pauses).length;
   const begin = async (vm: Vm, withPartners: boolean) => {
-    const body = { cluster, datastore, networks, discardMemory, withPartners };
+    const body = { cluster, datastore, networks, discardMemory, guest, withPartners };
     return unwrap(
       "move",
       await client.POST("/vms/{vm}/actions/change-cluster", { params: { path: { vm: vm.id } }, body }),
@@ -82,6 +92,7 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
       {field}
       {datastoreField}
       {networkFields(choices)}
+      {guestField}
       <Form.Item>
         <Checkbox checked={discardMemory} onChange={(event) => setDiscardMemory(event.target.checked)}>
           {words.t("changeCluster.discardMemory")}
@@ -95,7 +106,9 @@ export function ChangeVmCluster({ things: vms, onClose }: DialogProps<Vm>) {
           description={[...blockers].map((text) => <div key={text}>{text}</div>)}
         />
       ) : null}
+      {pauses > 0 ? <p>{words.t("changeCluster.pauses", { number: pauses })}</p> : null}
       {restarts > 0 ? <p>{words.t("changeCluster.restarts", { number: restarts })}</p> : null}
+      <RestartReasons of={free} />
       {free.some(({ leader }) => leader) ? <p>{words.t("changeCluster.together")}</p> : null}
     </VmDialog>
   );

@@ -1,9 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { Form, Select } from "antd";
 import { useState } from "react";
-import { client, unwrap } from "../api/client";
+import { client, type Schemas, unwrap } from "../api/client";
 import { useLive } from "../api/store";
 import { useWords } from "../common/Words";
+import { useFormats } from "../i18n/format";
 import type { Cluster } from "../model/types";
 
 /** The first other cluster is chosen beforehand. */
@@ -50,6 +51,38 @@ export function useDatastore(cluster: string | undefined) {
     </Form.Item>
   );
   return { datastore, datastoreField };
+}
+
+const wishes = ["auto", "pause", "restart"] as const;
+
+/** What becomes of running guests. */
+export function useGuest() {
+  const words = useWords();
+  const [guest, pick] = useState<(typeof wishes)[number]>("auto");
+  const guestField = (
+    <Form.Item label={words.t("changeCluster.guest")}>
+      <Select
+        aria-label={words.t("changeCluster.guest")}
+        value={guest}
+        options={wishes.map((value) => ({ value, label: words.t(`changeCluster.guests.${value}`) }))}
+        onChange={pick}
+      />
+    </Form.Item>
+  );
+  return { guest, guestField };
+}
+
+/** Why guests restart. A whole cluster may have hundreds of such. */
+export function RestartReasons({ of }: { of: readonly { whyRestart?: Schemas["Text"] | undefined }[] }) {
+  const formats = useFormats();
+  const reasons = new Set(of.flatMap(({ whyRestart }) => (whyRestart ? [formats.text(whyRestart.text)] : [])));
+  return reasons.size > 0 ? (
+    <ul style={{ maxHeight: 160, overflowY: "auto" }}>
+      {[...reasons].map((text) => (
+        <li key={text}>{text}</li>
+      ))}
+    </ul>
+  ) : null;
 }
 
 export function useNetworks(homeNetworks: string[], target: Cluster | undefined) {

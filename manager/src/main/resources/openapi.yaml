@@ -643,6 +643,7 @@ paths:
         - {name: datastore, in: query, required: false, description: 'Name or id, in the target', schema: {type: string}}
         - {name: networks, in: query, required: false, description: 'FORMER=NEW, separated by commas', schema: {type: string}}
         - {name: discardMemory, in: query, required: false, schema: {type: boolean, default: false}}
+        - {name: guest, in: query, required: false, schema: {type: string, enum: [auto, pause, restart], default: auto}}
         - {name: keepHosts, in: query, required: false, schema: {type: boolean, default: false}}
       responses:
         '200': {description: The preview, content: {application/json: {schema: {$ref: '#/components/schemas/Retirement'}}}}
@@ -653,7 +654,7 @@ paths:
       operationId: retireCluster
       x-role: administrator
       summary: Migrate all VMs, templates and ISOs to another cluster, and remove this one with its hosts and datastores
-      description: Running VMs restart once. It is refused while the preview has a blocker. See `docs/guides/change-cluster.md`.
+      description: Each running guest pauses or restarts once. It is refused while the preview has a blocker. See `docs/guides/change-cluster.md`.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -667,6 +668,7 @@ paths:
                 datastore: {type: string, description: 'Name or id, in the target. Default: the one with the most free space, for each migration'}
                 networks: {type: array, items: {type: string}, description: 'FORMER=NEW for each network that has another name there'}
                 discardMemory: {type: boolean, default: false, description: Snapshots with memory keep only their disks}
+                guest: {type: string, enum: [auto, pause, restart], default: auto, description: 'What becomes of a running guest. `pause`: it goes on from its saved memory, or the migration is refused. `auto`: it pauses where that is possible and does no harm, and else restarts'}
                 keepHosts: {type: boolean, default: false, description: 'Only empty it. The cluster stays with its hosts, datastores and switches'}
             examples:
               plain: {value: {to: gen2}}
@@ -2663,7 +2665,7 @@ paths:
       x-role: administrator
       summary: Migrate a VM to another cluster, with its disks and snapshots
       description: |
-        Begins a task. The disks of a running VM are copied while it runs, and it restarts once. The old volumes are deleted.
+        Begins a task. The disks of a running VM are copied while it runs, and its guest then pauses or restarts once. The old volumes are deleted.
         Refused with the first blocker; `GET /vms/{vm}/cluster-change` lists them all. See `docs/guides/change-cluster.md`.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -2678,6 +2680,7 @@ paths:
                 datastore: {type: string, description: 'Name or id, in that cluster. Default: the one with the most free space'}
                 networks: {type: array, items: {type: string}, description: 'FORMER=NEW for each network that has another name there'}
                 discardMemory: {type: boolean, default: false, description: Snapshots with memory keep only their disks}
+                guest: {type: string, enum: [auto, pause, restart], default: auto, description: 'What becomes of a running guest. `pause`: it goes on from its saved memory, or the migration is refused. `auto`: it pauses where that is possible and does no harm, and else restarts'}
                 withPartners: {type: boolean, default: false, description: 'The same task also migrates the `partners` of the preview. Without it, a VM that has partners is refused'}
             examples:
               plain: {value: {cluster: gen2}}
@@ -2695,6 +2698,7 @@ paths:
         - {name: datastore, in: query, required: false, description: 'Name or id, in that cluster', schema: {type: string}}
         - {name: networks, in: query, required: false, description: 'FORMER=NEW, separated by commas', schema: {type: string}}
         - {name: discardMemory, in: query, required: false, schema: {type: boolean, default: false}}
+        - {name: guest, in: query, required: false, schema: {type: string, enum: [auto, pause, restart], default: auto}}
         - {name: withPartners, in: query, required: false, description: Judges the VM together with its partners, schema: {type: boolean, default: false}}
       responses:
         '200': {description: The preview, content: {application/json: {schema: {$ref: '#/components/schemas/ClusterChangePreview'}}}}
@@ -7422,14 +7426,17 @@ components:
       properties:
         kind: {type: string, enum: [image, vm, template, switch, datastore, host, cluster]}
         name: {type: string}
-        outcome: {type: string, enum: [move, restart, remove], description: '`restart`: it moves, and its guest restarts once. An image is removed if the target has it already'}
+        outcome: {type: string, enum: [move, pause, restart, remove], description: '`pause`, `restart`: it moves, and its guest does that once. An image is removed if the target has it already'}
+        whyRestart: {$ref: '#/components/schemas/Text', description: 'Absent: it does not restart, or that was asked for'}
     ClusterChangePreview:
       type: object
-      required: [cluster, restarts, partners, blockers]
+      required: [cluster, restarts, pauses, partners, blockers]
       properties:
         cluster: {$ref: '#/components/schemas/Reference'}
         datastore: {$ref: '#/components/schemas/Reference', description: 'Takes the disks. Absent: none can'}
         restarts: {type: boolean, description: 'The guest is shut down once, and started in the other cluster'}
+        pauses: {type: boolean, description: 'The guest stands still while its memory is saved, copied and loaded, and does not reboot'}
+        whyRestart: {$ref: '#/components/schemas/Text', description: 'Absent: it does not restart, or that was asked for'}
         partners: {type: array, items: {$ref: '#/components/schemas/Reference'}, description: 'The VMs that placement rules, services and recovery plans tie to it. They migrate only together'}
         blockers: {type: array, items: {$ref: '#/components/schemas/Text'}, description: 'Empty: the migration can begin'}
     MoveTargets:

@@ -44,6 +44,11 @@ final class TwinDiskStreams {
     /** By file, or by file@tag of a snapshot. */
     final Map<String, Long> contents = new ConcurrentHashMap<>();
 
+    /** The snapshots that hold memory, as file@tag. */
+    final Set<String> memories = ConcurrentHashMap.newKeySet();
+    /** The starts that have loaded none. */
+    final List<StartVm> boots = new CopyOnWriteArrayList<>();
+
     private final Map<String, List<Disk>> guests = new ConcurrentHashMap<>();
     private final Map<String, Long> written = new ConcurrentHashMap<>();
     private final Set<String> files;
@@ -54,6 +59,17 @@ final class TwinDiskStreams {
 
     void started(StartVm vm) {
         guests.put(vm.getVmId(), vm.getDisksList());
+        if (!vm.hasMemory()) {
+            boots.add(vm);
+            return;
+        }
+        // To load memory takes the disks back to its snapshot.
+        String tag = "@" + vm.getMemory().getTag();
+        if (!memories.contains(vm.getDisks(0).getVolume() + tag)) {
+            losses.add(vm.getDisks(0).getVolume() + " lacks the memory " + tag);
+        }
+        vm.getDisksList()
+                .forEach(disk -> contents.put(disk.getVolume(), contents.getOrDefault(disk.getVolume() + tag, 0L)));
     }
 
     /** The guest first reads the number of its last write. */
@@ -114,6 +130,9 @@ final class TwinDiskStreams {
             if (state != (asked.getBaseTag().isEmpty() ? 0 : read(asked, asked.getBaseTag()))) {
                 left.add(DiskPiece.newBuilder().setData(ByteString.copyFromUtf8(String.valueOf(state))));
             }
+            if (asked.getWithMemory() && memories.contains(asked.getDisk().getVolume() + "@" + asked.getTag())) {
+                left.add(DiskPiece.newBuilder().setMemory(DiskPiece.Memory.getDefaultInstance()));
+            }
             left.add(DiskPiece.newBuilder().setEnd(DiskPiece.End.getDefaultInstance()));
             call = manager.dialled(host, this);
         }
@@ -140,6 +159,7 @@ final class TwinDiskStreams {
         private final StreamObserver<Carried> call;
         private final Runnable finish;
         private long content;
+        private boolean afterMemory;
 
         Receiving(ReceiveDiskStates asked, String host, AgentListener manager, CommandResult.Builder done) {
             this.asked = asked;
@@ -159,7 +179,11 @@ final class TwinDiskStreams {
             content = piece.hasData() ? Long.parseLong(piece.getData().toStringUtf8()) : content;
             if (!piece.getEnd().getTag().isEmpty()) {
                 contents.put(asked.getFile() + "@" + piece.getEnd().getTag(), content);
+                if (afterMemory) {
+                    memories.add(asked.getFile() + "@" + piece.getEnd().getTag());
+                }
             }
+            afterMemory = piece.hasMemory();
             if (piece.hasEnd()) {
                 call.onNext(carried(DiskPiece.newBuilder().setEnd(piece.getEnd())));
             }

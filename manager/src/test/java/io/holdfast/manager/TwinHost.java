@@ -476,6 +476,8 @@ final class TwinHost {
             case SAVE_MEMORY -> {
                 var save = command.getSaveMemory();
                 world.snapshot(save.getWork());
+                world.streams.memories.add(save.getWork().getDisks(0).getVolume() + "@"
+                        + save.getWork().getTag());
                 result.setSavedCpu("emulated qemu64");
                 if (save.getSuspend()) {
                     String detail = "suspended: " + save.getWork().getTag() + " " + result.getSavedCpu();

@@ -44,6 +44,14 @@ class TwoClustersTest {
     }
 
     @Test
+    void memoryThatStaysDueAfterItsGuestHasGoneOnIsCaught() {
+        assertBreaks(
+                "NoWriteIsLost",
+                cut("Suspensions.running", "loadedBy", null),
+                cut("Suspensions.mayHaveRun", "loadedBy", null));
+    }
+
+    @Test
     void aSealBeforeTheEndOfTheGuestIsCaught() {
         assertBreaks("NoWriteIsLost", cut("Departures.seal", "requireSilence", null));
     }

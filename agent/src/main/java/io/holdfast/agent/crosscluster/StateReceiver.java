@@ -6,6 +6,7 @@ import io.holdfast.agent.replication.blocks.Batch;
 import io.holdfast.agent.replication.blocks.NbdClient;
 import io.holdfast.agent.storage.DiskTools;
 import io.holdfast.agent.storage.Qcow2;
+import io.holdfast.agent.storage.Qcow2Snapshots;
 import io.holdfast.agent.storage.VolumeStore;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.vm.tuning.MetadataCache;
@@ -37,6 +38,17 @@ final class StateReceiver {
     private long takenBytes;
     private long lastCluster;
 
+    /** @param shift from the offsets of the sender to those of the draft */
+    private record Range(long begin, long end, long shift) {
+        DiskPiece place(DiskPiece piece) throws IOException {
+            long offset = piece.getOffset() + shift;
+            if (length(piece) > NbdClient.BLOCK || offset < begin || offset > end - length(piece)) {
+                throw new IOException("a piece at byte " + piece.getOffset() + " lies outside the disk");
+            }
+            return piece.toBuilder().setOffset(offset).build();
+        }
+    }
+
     StateReceiver(ReceiveDiskStates asked, Pieces pieces) {
         this.asked = asked;
         this.pieces = pieces;
@@ -52,10 +64,14 @@ final class StateReceiver {
             }
             draft.create(sizeBytes);
             draft.write(sizeBytes, (image, room) -> {
-                for (DiskPiece.End end = receiveState(image, room); !end.getLast(); end = receiveState(image, room)) {
-                    if (!end.getTag().isEmpty()) {
+                for (DiskPiece next = receiveDisk(image, room);
+                        !next.getEnd().getLast();
+                        next = receiveDisk(image, room)) {
+                    if (next.hasMemory()) {
+                        receiveMemory(image, room, next.getMemory());
+                    } else if (!next.getEnd().getTag().isEmpty()) {
                         draft.reserveSnapshots(sizeBytes, 1);
-                        takeSnapshot(image, room, end.getTag());
+                        takeSnapshot(image, room, next.getEnd().getTag());
                     }
                     acknowledge();
                 }
@@ -71,18 +87,52 @@ final class StateReceiver {
                 .build());
     }
 
-    private DiskPiece.End receiveState(Image image, VolumeStore.Room room) throws IOException, InterruptedException {
+    private DiskPiece receiveDisk(Image image, VolumeStore.Room room) throws IOException, InterruptedException {
+        return receiveRange(image, room, new Range(0, sizeBytes, 0));
+    }
+
+    /** QEMU's tools write only within a disk, so the draft grows over the memory's place for a while. */
+    private void receiveMemory(Image image, VolumeStore.Room room, DiskPiece.Memory memory)
+            throws IOException, InterruptedException {
+        Qcow2Snapshots.requireMemoryFits(asked.getFile(), Drivers.of(asked.getDatastore()));
+        long begin;
+        try (Qcow2Snapshots tables = new Qcow2Snapshots(image)) {
+            begin = tables.memoryOffset(sizeBytes);
+        }
+        long end = begin + Math.ceilDiv(memory.getSizeBytes(), SECTOR) * SECTOR;
+        resize(image, end);
+        String tag = receiveRange(image, room, new Range(begin, end, begin - memory.getOffset()))
+                .getEnd()
+                .getTag();
+        takeSnapshot(image, room, tag);
+        resize(image, sizeBytes);
+        try (Qcow2Snapshots tables = new Qcow2Snapshots(image)) {
+            tables.declareMemory(
+                    tag,
+                    sizeBytes,
+                    new Qcow2Snapshots.State(
+                            tables.present().l1(),
+                            sizeBytes,
+                            memory.getSizeBytes(),
+                            memory.getDate(),
+                            memory.getClockNanos()));
+        }
+    }
+
+    /** Returns the piece that follows the range's content. */
+    private DiskPiece receiveRange(Image image, VolumeStore.Room room, Range range)
+            throws IOException, InterruptedException {
         lastCluster = -1;
         try (OpenImage open = new OpenImage(image, asked.getDatastore(), true)) {
             List<DiskPiece> batch = new ArrayList<>();
             DiskPiece piece = pieces.take();
-            for (; !piece.hasEnd(); piece = pieces.take()) {
+            for (; !piece.hasEnd() && !piece.hasMemory(); piece = pieces.take()) {
                 if (piece.getSizeBytes() > sizeBytes) {
                     throw new IOException(
                             "the disk has " + piece.getSizeBytes() + " bytes, and its copy only " + sizeBytes);
                 }
                 if (length(piece) > 0) {
-                    batch.add(piece);
+                    batch.add(range.place(piece));
                 }
                 if (batch.size() == BATCH_PIECES) {
                     write(open.disk(), batch, room);
@@ -90,7 +140,7 @@ final class StateReceiver {
             }
             write(open.disk(), batch, room);
             open.disk().flush();
-            return piece.getEnd();
+            return piece;
         }
     }
 
@@ -101,11 +151,6 @@ final class StateReceiver {
     private void write(NbdClient disk, List<DiskPiece> batch, VolumeStore.Room room) throws IOException {
         long clusterBytes = Qcow2.clusterBytes(sizeBytes);
         for (DiskPiece piece : batch) {
-            if (length(piece) > NbdClient.BLOCK
-                    || piece.getOffset() < 0
-                    || piece.getOffset() > sizeBytes - length(piece)) {
-                throw new IOException("a piece at byte " + piece.getOffset() + " lies outside the disk");
-            }
             if (piece.getOffset() / clusterBytes != lastCluster) {
                 lastCluster = piece.getOffset() / clusterBytes;
                 take(room, clusterBytes);
@@ -150,9 +195,20 @@ final class StateReceiver {
             throw new IOException(tag + " isn't the name of a snapshot");
         }
         take(room, sizeBytes / TABLES_SHARE + TABLES_CLUSTERS * Qcow2.clusterBytes(sizeBytes));
-        Image cached = image.isQcow2()
-                ? image.with("cache-size", MetadataCache.bytes(sizeBytes)).with("cache.direct", true)
-                : image;
-        DiskTools.work(List.of("qemu-img", "snapshot", "-c", tag, cached.argument()), Drivers.of(asked.getDatastore()));
+        DiskTools.work(List.of("qemu-img", "snapshot", "-c", tag, cached(image)), Drivers.of(asked.getDatastore()));
+    }
+
+    private void resize(Image image, long bytes) throws IOException, InterruptedException {
+        DiskTools.work(
+                List.of("qemu-img", "resize", "-q", "--shrink", cached(image), String.valueOf(bytes)),
+                Drivers.of(asked.getDatastore()));
+    }
+
+    private String cached(Image image) {
+        return image.isQcow2()
+                ? image.with("cache-size", MetadataCache.bytes(sizeBytes))
+                        .with("cache.direct", true)
+                        .argument()
+                : image.argument();
     }
 }

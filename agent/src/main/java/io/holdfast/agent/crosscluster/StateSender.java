@@ -90,8 +90,22 @@ final class StateSender {
                     long unit = Qcow2.clusterBytes(end);
                     sendUnits(served, end, tables.findChanges(base, state, unit), unit);
                 }
+                if (asked.getWithMemory() && state.memoryBytes() > 0) {
+                    sendMemory(open.disk(), tables.memoryOffset(state.sizeBytes()), state);
+                }
             }
         }
+    }
+
+    private void sendMemory(NbdClient view, long offset, State state) throws IOException, InterruptedException {
+        pieces.send(DiskPiece.newBuilder()
+                .setMemory(DiskPiece.Memory.newBuilder()
+                        .setOffset(offset)
+                        .setSizeBytes(state.memoryBytes())
+                        .setDate(state.date())
+                        .setClockNanos(state.clockNanos()))
+                .build());
+        sendSpans(new Served(view, view.sizeBytes()), null, offset, view.sizeBytes());
     }
 
     private void sendByComparison(Image image) throws IOException, InterruptedException {
@@ -117,7 +131,12 @@ final class StateSender {
     private void sendDifference(Served state, @Nullable Served base) throws IOException, InterruptedException {
         long end = Math.max(state.sizeBytes(), base == null ? 0 : base.sizeBytes());
         pieces.send(DiskPiece.newBuilder().setSizeBytes(end).build());
-        for (long begin = 0; begin < end; begin += SPAN_BYTES) {
+        sendSpans(state, base, 0, end);
+    }
+
+    private void sendSpans(Served state, @Nullable Served base, long first, long end)
+            throws IOException, InterruptedException {
+        for (long begin = first; begin < end; begin += SPAN_BYTES) {
             BitSet data = state.findData(begin);
             BitSet former = base == null ? new BitSet() : base.findData(begin);
             BitSet either = (BitSet) data.clone();

@@ -1,5 +1,6 @@
 package io.holdfast.agent.storage;
 
+import io.holdfast.agent.encryption.Encryption;
 import io.holdfast.agent.qemu.Image;
 import io.holdfast.agent.storage.Qcow2Tables.Extent;
 import java.io.IOException;
@@ -73,6 +74,12 @@ public final class Qcow2Snapshots implements AutoCloseable {
                 .filter(each -> each.name().equals(tag))
                 .findFirst()
                 .orElseThrow(() -> new IOException(file + " does not hold the snapshot " + tag));
+    }
+
+    public static void requireMemoryFits(String volume, StorageDriver driver) throws IOException {
+        if (Encryption.of(volume) || driver.directory().isEmpty()) {
+            throw new IOException("only a plain volume in a directory can hold saved memory");
+        }
     }
 
     /** Returns where the memory of a disk of this size begins: with the first L2 table behind its end. */

@@ -190,10 +190,7 @@ final class SnapshotCopy {
     /** QEMU's tools write only within a disk, so the copy grows over the memory's place for a while. */
     private void takeWithMemory(Image view, long sourceOffset, State state, Image target, String tag, Path scratch)
             throws IOException, InterruptedException {
-        if (Encryption.of(asked.getFile())
-                || Drivers.of(asked.getDatastore()).directory().isEmpty()) {
-            throw new IOException("only a plain volume in a directory can hold saved memory");
-        }
+        Qcow2Snapshots.requireMemoryFits(asked.getFile(), Drivers.of(asked.getDatastore()));
         long offset;
         try (Qcow2Snapshots copy = new Qcow2Snapshots(target)) {
             offset = copy.memoryOffset(sizeBytes);

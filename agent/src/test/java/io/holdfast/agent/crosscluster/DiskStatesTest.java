@@ -7,6 +7,7 @@ import io.holdfast.agent.DiskDirectory;
 import io.holdfast.agent.encryption.VolumeKeys;
 import io.holdfast.agent.qemu.Image;
 import io.holdfast.agent.storage.DiskTools;
+import io.holdfast.agent.storage.Qcow2Snapshots;
 import io.holdfast.agent.storage.drivers.Drivers;
 import io.holdfast.agent.volume.DiskInspection;
 import io.holdfast.agent.volume.LaidOut;
@@ -106,6 +107,7 @@ class DiskStatesTest {
                 .setDisk(Disk.newBuilder().setVolume(name).setFormat(format(name)))
                 .setBaseTag(base)
                 .setTag(tag)
+                .setWithMemory(tag.equals("paused"))
                 .build();
         new StateSender(asked, volumes, new Line(pieces::add, sent)).send();
         assertThat(pieces.removeLast().hasEnd()).isTrue();
@@ -117,10 +119,14 @@ class DiskStatesTest {
     }
 
     private void receive(String name) throws Exception {
+        receive(name, 8 * MIB);
+    }
+
+    private void receive(String name, long sizeBytes) throws Exception {
         ReceiveDiskStates asked = ReceiveDiskStates.newBuilder()
                 .setDatastore(datastore)
                 .setFile(name)
-                .setSizeBytes(8 * MIB)
+                .setSizeBytes(sizeBytes)
                 .setRaw(name.endsWith(".iso"))
                 .build();
         new StateReceiver(asked, new Line(_ -> {}, sent)).receive(volumes, "op");
@@ -157,6 +163,54 @@ class DiskStatesTest {
             tool("snapshot", "-a", tag, image(copy).argument());
             tool("compare", image(old).argument(), image(copy).argument());
         }
+    }
+
+    /** A larger copy has its memory at another offset. */
+    @ParameterizedTest
+    @ValueSource(ints = {8, 5000})
+    void savedMemoryArrivesInItsSnapshotAndStaysOutOfTheDisk(int copyMebibytes) throws Exception {
+        String old = "old.qcow2";
+        try (VolumeFiles.Draft draft = volumes.draft(datastore, old, "op")) {
+            draft.create(8 * MIB);
+            draft.finish("op");
+        }
+        fill(old, 1, 2);
+        long offset;
+        try (Qcow2Snapshots tables = new Qcow2Snapshots(image(old))) {
+            offset = tables.memoryOffset(8 * MIB);
+        }
+        tool("resize", image(old).argument(), String.valueOf(offset + 3 * MIB));
+        fill(old, 7, (int) (offset / MIB));
+        fill(old, 9, (int) (offset / MIB) + 2);
+        tool("snapshot", "-c", "paused", image(old).argument());
+        tool("resize", "--shrink", image(old).argument(), String.valueOf(8 * MIB));
+        try (Qcow2Snapshots tables = new Qcow2Snapshots(image(old))) {
+            tables.declareMemory(
+                    "paused", 8 * MIB, new Qcow2Snapshots.State(tables.present().l1(), 0, 3 * MIB - 700, 5, 6));
+        }
+        send(old, "", "paused");
+        assertThat(send(old, "paused", "")).isZero();
+        receive("new.qcow2", (long) copyMebibytes * MIB);
+
+        tool("check", image("new.qcow2").argument());
+        tool("compare", image(old).argument(), image("new.qcow2").argument());
+        try (Qcow2Snapshots tables = new Qcow2Snapshots(image("new.qcow2"))) {
+            Qcow2Snapshots.State state = tables.snapshot("paused");
+            assertThat(List.of(state.sizeBytes(), state.memoryBytes(), state.date(), state.clockNanos()))
+                    .containsExactly((long) copyMebibytes * MIB, 3L * MIB - 700, 5L, 6L);
+            Image view = tables.view(state, folder.resolve("overlay"));
+            Image memory = view.slice(tables.memoryOffset(state.sizeBytes()), 3 * MIB - 512);
+            tool(
+                    "convert",
+                    "-O",
+                    "raw",
+                    memory.argument(),
+                    folder.resolve("memory").toString());
+        }
+        byte[] wanted = new byte[3 * MIB - 512];
+        Arrays.fill(wanted, 0, MIB, (byte) 7);
+        Arrays.fill(wanted, 2 * MIB, wanted.length, (byte) 9);
+        assertThat(folder.resolve("memory")).hasBinaryContent(wanted);
     }
 
     @Test

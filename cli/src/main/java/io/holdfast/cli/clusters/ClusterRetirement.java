@@ -30,7 +30,7 @@ import picocli.CommandLine.ParentCommand;
         footer = {
             "",
             "Example: cluster retire old --to gen2 --dry-run",
-            "Each running VM restarts once. See: holdfast help change-cluster"
+            "Each running guest pauses or restarts once. See: holdfast help change-cluster"
         })
 final class ClusterRetirement implements Callable<Integer> {
     @ParentCommand
@@ -65,6 +65,13 @@ final class ClusterRetirement implements Callable<Integer> {
     @Option(names = "--discard-memory", description = "Snapshots with memory keep only their disks")
     boolean discardsMemory;
 
+    @Option(
+            names = "--guest",
+            paramLabel = "auto|pause|restart",
+            description = "A running guest pauses and keeps its memory, or restarts; default: auto")
+    @Nullable
+    String guest;
+
     @Override
     public Integer call() {
         Session session = Objects.requireNonNull(parent).root.session();
@@ -75,6 +82,7 @@ final class ClusterRetirement implements Callable<Integer> {
                 .to(to)
                 .datastore(datastore)
                 .networks(networks)
+                .guest(guest)
                 .discardMemory(discardsMemory)
                 .keepHosts(keepsHosts);
         String answer = session.api().post(ApiClient.path("clusters", name, "actions", "retire"), body.json());
@@ -89,6 +97,7 @@ final class ClusterRetirement implements Callable<Integer> {
         if (!networks.isEmpty()) {
             query.put("networks", String.join(",", networks));
         }
+        query.computeIfAbsent("guest", _ -> guest);
         query.computeIfAbsent("datastore", _ -> datastore);
         String answer = session.api().get(ApiClient.query(ApiClient.path("clusters", name, "retirement"), query));
         int shown = session.show(answer, Api.Retirement::new, plan -> print(session, plan));
@@ -105,6 +114,11 @@ final class ClusterRetirement implements Callable<Integer> {
                     Cell.of(words.of("retirement." + item.outcome(), to)));
         }
         table.print(session.terminal(), words.of("retirement.empty", name));
+        plan.items().stream()
+                .filter(Api.RetirementItem::hasWhyRestart)
+                .map(item -> words.text(item.whyRestart()))
+                .distinct()
+                .forEach(session.terminal()::line);
         plan.blockers()
                 .forEach(why -> session.terminal().line(session.terminal().paint(Style.WARNING, words.text(why))));
         session.terminal().line(words.of(plan.blockers().isEmpty() ? "retirement.possible" : "retirement.blocked"));

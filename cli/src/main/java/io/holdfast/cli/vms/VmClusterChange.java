@@ -19,8 +19,7 @@ public final class VmClusterChange {
     @Option(
             names = "--cluster",
             paramLabel = "CLUSTER",
-            description =
-                    "In place of HOST: migrate to this cluster, with disks and snapshots. A running VM restarts once")
+            description = "In place of HOST: migrate to this cluster, with disks and snapshots")
     @Nullable
     String cluster;
 
@@ -40,10 +39,17 @@ public final class VmClusterChange {
     @Option(names = "--discard-memory", description = "With --cluster: snapshots with memory keep only their disks")
     boolean discardsMemory;
 
+    @Option(
+            names = "--guest",
+            paramLabel = "auto|pause|restart",
+            description = "With --cluster: a running guest pauses and keeps its memory, or restarts; default: auto")
+    @Nullable
+    String guest;
+
     /** Refuses the options that mean nothing without {@code --cluster}. */
     void requireUnused(Holdfast root) {
-        if (datastore != null || !networks.isEmpty() || discardsMemory) {
-            throw root.wrong("--datastore, --network and --discard-memory need --cluster");
+        if (datastore != null || !networks.isEmpty() || discardsMemory || guest != null) {
+            throw root.wrong("--datastore, --network, --guest and --discard-memory need --cluster");
         }
     }
 
@@ -52,6 +58,7 @@ public final class VmClusterChange {
                 .cluster(target)
                 .datastore(datastore)
                 .networks(networks)
+                .guest(guest)
                 .discardMemory(discardsMemory);
         // One task takes a VM and its partners, so theirs is the same answer.
         Map<String, String> answers = new HashMap<>();
@@ -96,6 +103,7 @@ public final class VmClusterChange {
         if (!networks.isEmpty()) {
             query.put("networks", String.join(",", networks));
         }
+        query.computeIfAbsent("guest", _ -> guest);
         query.put("discardMemory", String.valueOf(discardsMemory));
         query.put("withPartners", String.valueOf(withPartners));
         return session.api()
@@ -116,9 +124,12 @@ public final class VmClusterChange {
                     found.json());
         }
         String note = words.of(
-                found.restarts() ? "vm.changeRestarts" : "vm.changeOff",
+                found.pauses() ? "vm.changePauses" : found.restarts() ? "vm.changeRestarts" : "vm.changeOff",
                 found.datastore().name());
         List<String> notes = new ArrayList<>(List.of(note));
+        if (found.hasWhyRestart()) {
+            notes.add(words.text(found.whyRestart()));
+        }
         if (!found.partners().isEmpty()) {
             List<String> partners =
                     found.partners().stream().map(Api.Reference::name).toList();

@@ -9,7 +9,7 @@ public enum Power implements Factor {
     OFF("restart reset suspend live-migration cold-migration memory-snapshot disk-export"),
     SUSPENDED("restart reset suspend live-migration cold-migration memory-snapshot disk-export revert template"
             + " add-disk add-encrypted-disk add-shared-disk remove-disk resize-disk add-adapter"
-            + " remove-adapter encrypt cluster-migration");
+            + " remove-adapter encrypt");
 
     private final Set<Operation> refused;
 
@@ -32,8 +32,8 @@ public enum Power implements Factor {
         return switch (operation) {
             case START -> this != RUNNING;
             case STOP -> this == RUNNING;
-            // It would wait for a person wherever the target can't hold saved memory.
-            case EVACUATION -> this != SUSPENDED;
+            // It would wait for a person, or be refused, wherever the target can't hold saved memory.
+            case EVACUATION, CLUSTER_MIGRATION -> this != SUSPENDED;
             case ENCRYPT, ADD_SHARED_DISK -> this == OFF;
             default -> !refused.contains(operation);
         };

@@ -1,7 +1,9 @@
 package io.holdfast.cli.walk;
 
 import io.holdfast.api.Api;
+import io.holdfast.cli.client.ApiClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -79,21 +81,32 @@ final class PowerOperations {
     /** There and back, so that the rest of its case finds it where it was. */
     static Attempt changeCluster(TestVm vm) {
         String home = vm.read().cluster().id();
+        Runnable there = effectOfChange(vm, Map.of("cluster", vm.scope.otherCluster()));
         return Attempt.of(vm.post(
                         "/actions/change-cluster", new Api.ChangeVmClusterRequest().cluster(vm.scope.otherCluster())))
                 .effect(() -> {
                     WalkFailure.require(!vm.read().cluster().id().equals(home), "sameCluster");
-                    vm.mayHaveBooted();
+                    there.run();
                     if (vm.runs()) {
                         vm.check();
                         vm.write();
                     }
                     vm.vms.own.update();
+                    Runnable back = effectOfChange(vm, Map.of("cluster", home, "datastore", vm.datastore.id()));
                     vm.requests.finish(vm.post(
                             "/actions/change-cluster",
                             new Api.ChangeVmClusterRequest().cluster(home).datastore(vm.datastore.id())));
-                    vm.mayHaveBooted();
+                    back.run();
                 });
+    }
+
+    /** A guest that is suspended, or that the preview lets pause, must not boot. */
+    private static Runnable effectOfChange(TestVm vm, Map<String, String> query) {
+        boolean pauses = vm.requests
+                .find(ApiClient.query(vm.path() + "/cluster-change", query), Api.ClusterChangePreview::new)
+                .filter(Api.ClusterChangePreview::pauses)
+                .isPresent();
+        return pauses || vm.read().suspended() ? vm::hangUp : vm::mayHaveBooted;
     }
 
     /** Its volumes stay. */

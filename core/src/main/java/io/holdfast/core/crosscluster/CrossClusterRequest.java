@@ -27,6 +27,13 @@ public sealed interface CrossClusterRequest {
     /** Shuts the guest down, if it is to run. */
     record Stop(VmId vm, String attempt) implements CrossClusterRequest {}
 
+    /**
+     * In place of a {@link Stop}: begins to suspend the guest, so that its memory goes along.
+     *
+     * @param suspend its id begins with {@link Departure#PAUSE_PREFIX}
+     */
+    record Pause(VmId vm, String attempt, SnapshotId suspend) implements CrossClusterRequest {}
+
     /** Refused until every run is proven to have ended. */
     record Seal(VmId vm, String attempt) implements CrossClusterRequest {}
 

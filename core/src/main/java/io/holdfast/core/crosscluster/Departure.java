@@ -16,11 +16,16 @@ public record Departure(VmId vm, String attempt, String cluster, Stage stage, bo
     /** The id of each snapshot that only serves the copy begins with this. */
     public static final String SNAPSHOT_PREFIX = "leaving-";
 
+    /** The id of the snapshot that holds the memory of a paused guest begins with this. */
+    public static final String PAUSE_PREFIX = "paused-";
+
     /** The stages only go forward. */
     public enum Stage {
         /** The guest may run. Only snapshots and read-only disks are copied. */
         COPYING,
-        /** The guest is shut down, and no request starts it. */
+        /** The guest's host saves its memory. Only that host's word that it has done so leads on. */
+        PAUSING,
+        /** The guest is shut down or suspended, and no request starts it. */
         STOPPING,
         /** Every run is proven to have ended, so the disks hold their last content. */
         SEALED
@@ -28,6 +33,19 @@ public record Departure(VmId vm, String attempt, String cluster, Stage stage, bo
 
     public static boolean isTemporary(SnapshotId snapshot) {
         return snapshot.value().startsWith(SNAPSHOT_PREFIX);
+    }
+
+    public static boolean isPause(SnapshotId snapshot) {
+        return snapshot.value().startsWith(PAUSE_PREFIX);
+    }
+
+    /** The VM is still treated as one that is to run here, also after a failure. */
+    public boolean mayRun() {
+        return stage == Stage.COPYING || stage == Stage.PAUSING;
+    }
+
+    public Departure pausing() {
+        return new Departure(vm, attempt, cluster, Stage.PAUSING, false, 0);
     }
 
     public Departure stopping(boolean startsAgain) {

@@ -60,6 +60,11 @@ public record Shipment(
         return volumes.stream().filter(volume -> volume.is(disk)).findFirst().orElse(null);
     }
 
+    /** The snapshot from whose memory its guest goes on; null: it is not suspended. */
+    public @Nullable Snapshot suspension() {
+        return snapshots.stream().filter(Snapshot::due).findFirst().orElse(null);
+    }
+
     public Shipment withoutReplication() {
         return new Shipment(
                 cluster, vm.withReplica(null), snapshots, plan, placement, fence, volumes, portGroups, filters, starts);

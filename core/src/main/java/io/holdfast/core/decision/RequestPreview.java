@@ -10,6 +10,7 @@ import io.holdfast.core.crosscluster.Destination;
 import io.holdfast.core.crosscluster.Shipment;
 import io.holdfast.core.decision.crosscluster.Arrivals;
 import io.holdfast.core.decision.crosscluster.Departures;
+import io.holdfast.core.decision.crosscluster.PauseFitness;
 import io.holdfast.core.decision.operations.Judgement;
 import io.holdfast.core.decision.operations.OperationTable;
 import io.holdfast.core.decision.operations.VmCondition;
@@ -51,6 +52,11 @@ public final class RequestPreview {
     /** See {@link Arrivals#findBlockers}. */
     public static List<Rejected> arrivalBlockers(State target, Shipment shipment, Destination destination) {
         return Arrivals.findBlockers(draft(target), shipment, destination);
+    }
+
+    /** Judges a guest's pause for a change from one of these clusters to the other. */
+    public static PauseFitness pauseFitness(State source, State target) {
+        return new PauseFitness(draft(source), draft(target));
     }
 
     /** What would be stored after a request that is not refused. */

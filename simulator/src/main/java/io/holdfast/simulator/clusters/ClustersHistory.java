@@ -30,6 +30,8 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.HostWork;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.volumes.Memory;
+import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.simulator.fault.Fault;
 import io.holdfast.simulator.fault.FaultKind;
 import io.holdfast.simulator.sites.SitesHistory;
@@ -40,8 +42,10 @@ import io.holdfast.simulator.world.Trace;
 import io.holdfast.simulator.world.Violation;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * One random history of VMs that change between two clusters while hosts, storages and managers of both fail. The same
@@ -87,6 +91,10 @@ public final class ClustersHistory {
     /** The number of each VM's last write, in whichever cluster. */
     private final Map<VmId, Long> written = new HashMap<>();
 
+    /** The processes whose saved memory has been loaded. */
+    private final Set<SimProcess> resumed = new HashSet<>();
+
+    private final boolean pauses;
     private long millis;
     private long faultsUntil;
     private int attempts;
@@ -95,7 +103,11 @@ public final class ClustersHistory {
     private ClustersHistory(long seed, ProductRules rules, boolean traced) {
         dice = new Dice(seed);
         trace = new Trace(traced);
-        sides = List.of(new Side("A", true, 2 * seed, rules, trace), new Side("B", false, 2 * seed + 1, rules, trace));
+        // The others have every kind of storage, and their guests restart.
+        pauses = seed % 4 != 1;
+        sides = List.of(
+                new Side("A", true, pauses, 2 * seed, rules, trace),
+                new Side("B", false, pauses, 2 * seed + 1, rules, trace));
     }
 
     public static SitesHistory.Outcome run(long seed, ProductRules rules, boolean traced) {
@@ -146,16 +158,16 @@ public final class ClustersHistory {
                     : new Request.CrossCluster(new CrossClusterRequest.Cancel(vm));
             source.world.at((millis + dice.between(0, 12_000)) * MILLI, () -> source.world.request(request));
         }
-        begin(vm);
+        begin(vm, pauses && dice.percent(80));
         live(dice.between(2000, 12_000));
         if (dice.percent(40)) {
-            begin(vm); // As a new leader would, or for the way back.
+            begin(vm, pauses && dice.percent(80)); // As a new leader would, or for the way back.
         }
         live(Math.max(15_000, faultsUntil - millis));
     }
 
     private void playWithoutFaults() {
-        MovePlayer last = begin(Side.VMS.getFirst());
+        MovePlayer last = begin(Side.VMS.getFirst(), pauses);
         while (!players.isEmpty()) {
             live(1000);
         }
@@ -164,11 +176,14 @@ public final class ClustersHistory {
                     "MovesWithoutFaults", last.vm + " has not changed its cluster, although nothing has failed");
         }
         heal();
+        if (pauses && !resumed.containsAll(owner(last.vm).writers(last.vm))) {
+            throw new Violation("PausesWithoutFaults", last.vm + " has rebooted, although nothing has failed");
+        }
     }
 
-    private MovePlayer begin(VmId vm) {
-        MovePlayer player =
-                new MovePlayer(vm, owner(vm), other(owner(vm)), "attempt" + ++attempts, dice.split(), millis);
+    private MovePlayer begin(VmId vm, boolean withPause) {
+        MovePlayer player = new MovePlayer(
+                vm, owner(vm), other(owner(vm)), "attempt" + ++attempts, withPause, dice.split(), millis);
         players.add(player);
         return player;
     }
@@ -203,9 +218,13 @@ public final class ClustersHistory {
         }
         for (SimProcess process : owner.writers(vm)) {
             long last = written.getOrDefault(vm, 0L);
+            Memory.Load loads = process.memory() != null && resumed.add(process) ? process.memory() : null;
             for (Disk disk :
                     process.vm.disks().stream().filter(each -> !each.readOnly()).toList()) {
-                long found = owner.contents.getOrDefault(disk.volume(), 0L);
+                // To load memory takes the disks back to its instant. -1: the disk does not hold it.
+                long found = loads == null
+                        ? owner.contents.getOrDefault(disk.volume(), 0L)
+                        : owner.contents.getOrDefault(Side.inSnapshot(disk.volume(), loads.tag()), -1L);
                 if (found != last) {
                     throw new Violation(
                             "NoWriteIsLost",
@@ -248,6 +267,10 @@ public final class ClustersHistory {
             }
             for (Side side : sides) {
                 side.stored().departures().keySet().forEach(vm -> side.ask(new CrossClusterRequest.Cancel(vm)));
+                // The task gives up a host that does not answer.
+                side.stored().snapshots().values().stream()
+                        .filter(Snapshot::busy)
+                        .forEach(each -> side.world.request(new Request.SnapshotBrokeOff(each.id(), "played")));
                 if (millis > since && (millis - since) % 20_000 == 0) {
                     side.injector.tidyUp();
                 }
@@ -259,6 +282,7 @@ public final class ClustersHistory {
         return sides.stream()
                         .allMatch(side -> side.leading() instanceof State state
                                 && state.stored().departures().isEmpty()
+                                && state.snapshots().values().stream().noneMatch(Snapshot::busy)
                                 && state.stored().hostWork().values().stream().allMatch(HostWork::back)
                                 && state.stored().failovers().isEmpty()
                                 && state.health().values().stream().allMatch(HostHealth::reporting))

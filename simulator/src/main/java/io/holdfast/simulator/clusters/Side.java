@@ -11,7 +11,9 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.settings.LeaseProfile;
+import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.simulator.fault.Injector;
 import io.holdfast.simulator.invariant.AtMostOneWriter;
 import io.holdfast.simulator.invariant.EndedStaysEnded;
@@ -22,6 +24,7 @@ import io.holdfast.simulator.world.Invariant;
 import io.holdfast.simulator.world.Inventory;
 import io.holdfast.simulator.world.ProductRules;
 import io.holdfast.simulator.world.Settings;
+import io.holdfast.simulator.world.SimHost;
 import io.holdfast.simulator.world.SimManager;
 import io.holdfast.simulator.world.SimProcess;
 import io.holdfast.simulator.world.Trace;
@@ -43,15 +46,16 @@ final class Side {
     final World world;
     final Injector injector;
 
-    /** By file: the number of the last write in it. */
+    /** By file, or by {@link #inSnapshot}: the number of the last write in it. */
     final Map<String, Long> contents = new HashMap<>();
 
-    Side(String label, boolean hasVms, long seed, ProductRules rules, Trace trace) {
+    /** @param holdsMemory its datastore is a directory in any case */
+    Side(String label, boolean hasVms, boolean holdsMemory, long seed, ProductRules rules, Trace trace) {
         this.label = label;
         Settings settings = Settings.of(HOSTS, VMS.size(), LeaseProfile.FAST);
         StoredState start = Inventory.random(new Dice(seed), settings, LeaseProfile.FAST);
         if (start.datastores().get(DATASTORE) instanceof Datastore first
-                && first.location() instanceof Datastore.Location.Iscsi) {
+                && (first.location() instanceof Datastore.Location.Iscsi || (holdsMemory && !first.holdsMemory()))) {
             start = start.apply(new Change.PutDatastore(first.withLocation(new Datastore.Location.SharedPath("/ds1"))));
         }
         for (Vm vm : start.vms().values()) {
@@ -75,6 +79,32 @@ final class Side {
 
     private static Disk onFirstDatastore(Disk disk) {
         return new Disk(disk.id(), DATASTORE, disk.volume(), disk.sizeBytes(), disk.readOnly());
+    }
+
+    static String inSnapshot(String file, String tag) {
+        return file + "@" + tag;
+    }
+
+    /** The command reaches that run, whatever the manager has decided since. */
+    void suspend(Placement run, Snapshot snapshot, long nanos) {
+        SimHost host = world.host(run.host());
+        Runnable failed = () -> world.request(new Request.SnapshotBrokeOff(snapshot.id(), "played"));
+        StreamSupport.stream(host.processes().spliterator(), false)
+                .filter(process -> process.vm.id().equals(run.vm()) && process.run == run.run())
+                .findFirst()
+                .ifPresentOrElse(
+                        process -> process.suspend(host, snapshot.tag(), nanos, saved -> {
+                            if (saved) {
+                                snapshot.disks().forEach(disk -> keep(disk.volume(), snapshot.tag()));
+                            } else {
+                                failed.run();
+                            }
+                        }),
+                        failed);
+    }
+
+    private void keep(String file, String tag) {
+        contents.put(inSnapshot(file, tag), contents.getOrDefault(file, 0L));
     }
 
     StoredState stored() {

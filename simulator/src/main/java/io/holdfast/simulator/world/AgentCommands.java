@@ -3,6 +3,7 @@ package io.holdfast.simulator.world;
 import io.holdfast.core.Command;
 import io.holdfast.core.Event;
 import io.holdfast.core.Event.Outcome;
+import io.holdfast.core.decision.recovery.Suspensions;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.health.PeerAnswer;
 import io.holdfast.core.inventory.DatastoreId;
@@ -49,6 +50,7 @@ final class AgentCommands {
         underWay.clear();
         refused.clear();
         for (SimProcess process : host.processes.values()) {
+            process.saving &= process.dying;
             if (!process.incoming && !process.running) {
                 // Adopted: it was being started when the agent died, and has got there without it.
                 process.running = true;
@@ -134,7 +136,12 @@ final class AgentCommands {
         boolean nothing = present == null || present.run != start.run();
         refused.put(start.operation(), refusal);
         world.say(host.id.value(), "refuses to start " + vm + " run " + start.run() + ": " + refusal);
-        result(manager, start, Outcome.REFUSED, refusal, nothing);
+        boolean neverRan = nothing && host.disk.endedRun(vm) < start.run();
+        result(manager, start, Outcome.REFUSED, neverRan ? notRun(start, refusal) : refusal, nothing);
+    }
+
+    private static String notRun(Command.StartVm start, String why) {
+        return start.memory() == null ? why : Suspensions.NOT_RUN + why;
     }
 
     /** Everything is asked again directly before QEMU is started: the ownership records took time to write. */
@@ -146,6 +153,7 @@ final class AgentCommands {
             return;
         }
         SimProcess process = host.spawn(start.vm(), start.run());
+        process.memory = start.memory();
         host.disk.started.put(start.vm().id(), start.run());
         boolean fails = world.startFails(host, start.vm().id()) || !world.truth.canWrite(process, host);
         agent.after(world.dice().between(20 * MILLI, 150 * MILLI), () -> {
@@ -156,7 +164,9 @@ final class AgentCommands {
             if (fails) {
                 host.kill(process, EndCause.START_FAILED, 5 * MILLI);
                 agent.after(
-                        10 * MILLI, () -> result(manager, start, Outcome.FAILED, "QEMU ended while it started", true));
+                        10 * MILLI,
+                        () -> result(
+                                manager, start, Outcome.FAILED, notRun(start, "QEMU ended while it started"), true));
                 return;
             }
             process.running = true;

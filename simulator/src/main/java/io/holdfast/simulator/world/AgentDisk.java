@@ -5,6 +5,7 @@ import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +38,9 @@ final class AgentDisk {
     /** What the last run that has settled a replica tells. */
     final TreeMap<VmId, String> settled = new TreeMap<>();
 
+    /** The last run that was ended with its memory saved, and what its end tells. */
+    final TreeMap<VmId, Map.Entry<Long, String>> suspends = new TreeMap<>();
+
     final TreeMap<DatastoreId, Long> generations = new TreeMap<>();
 
     /** A run accepted from another host. */
@@ -52,6 +56,19 @@ final class AgentDisk {
             endedRuns.merge(vm, run, Math::max);
             unacknowledged.put(vm, new End(run, cause));
         }
+    }
+
+    /** What a report says about this end. */
+    String detail(VmId vm, End end) {
+        return switch (end.cause) {
+            case MIGRATED -> "handed over as run " + handedOverAs.get(vm);
+            case DISKS_DONE -> settled.getOrDefault(vm, "");
+            case COMMANDED ->
+                suspends.get(vm) instanceof Map.Entry<Long, String> saved && saved.getKey() == end.run
+                        ? saved.getValue()
+                        : "";
+            default -> "";
+        };
     }
 
     /** Whether this run is accepted from another host. */

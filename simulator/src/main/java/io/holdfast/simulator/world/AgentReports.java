@@ -136,11 +136,7 @@ final class AgentReports {
                     end.getValue().run(),
                     VmState.ENDED,
                     end.getValue().cause(),
-                    end.getValue().cause() == EndCause.MIGRATED
-                            ? "handed over as run " + host.disk.handedOverAs.get(end.getKey())
-                            : end.getValue().cause() == EndCause.DISKS_DONE
-                                    ? host.disk.settled.getOrDefault(end.getKey(), "")
-                                    : ""));
+                    host.disk.detail(end.getKey(), end.getValue())));
         }
         return result;
     }

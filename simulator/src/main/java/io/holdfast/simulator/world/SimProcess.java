@@ -1,11 +1,15 @@
 package io.holdfast.simulator.world;
 
+import io.holdfast.core.decision.recovery.Suspensions;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.volumes.Memory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +68,11 @@ public final class SimProcess {
     @Nullable
     Migration migration;
 
+    /** Its guest is paused while its memory is saved, and for good once that is done. */
+    boolean saving;
+    /** What its start was told to load; null: its guest has booted, or came by a live migration. */
+    Memory.@Nullable Load memory;
+
     SimProcess(Vm vm, long run) {
         this.vm = vm;
         this.run = run;
@@ -83,7 +92,13 @@ public final class SimProcess {
 
     /** It gets processor time on this host, and may write there. */
     public boolean worksOn(SimHost host) {
-        return running && !dying && !parked && !stuck && !host.frozen && host.world.truth.canWrite(this, host);
+        return running
+                && !saving
+                && !dying
+                && !parked
+                && !stuck
+                && !host.frozen
+                && host.world.truth.canWrite(this, host);
     }
 
     /** It has settled its replica and says so, or with null it could not. */
@@ -91,6 +106,35 @@ public final class SimProcess {
         hasGuest = false;
         host.disk.settled.put(vm.id(), String.valueOf(detail));
         host.kill(this, detail == null ? EndCause.DISKS_FAILED : EndCause.DISKS_DONE, 0);
+    }
+
+    /**
+     * Its agent is told to suspend it. An agent that dies meanwhile tells nothing, and its successor lets the guest go
+     * on.
+     *
+     * @param outcome hears whether the memory is saved, at the instant at which the guest has stopped for good
+     */
+    public void suspend(SimHost host, String tag, long nanos, Consumer<Boolean> outcome) {
+        if (!host.agent.works() || !worksOn(host) || migration != null) {
+            outcome.accept(false);
+            return;
+        }
+        saving = true;
+        host.agent.after(nanos, () -> {
+            saving = false;
+            boolean saved = host.process(vm.id()) == this && worksOn(host) && migration == null;
+            if (saved) {
+                saving = true;
+                host.world.say(host.id.value(), "has saved the memory of " + vm.id() + " run " + run + " as " + tag);
+                host.disk.suspends.put(vm.id(), Map.entry(run, Suspensions.SUSPENDED + tag + " played"));
+                host.kill(this, EndCause.COMMANDED, nanos / 10);
+            }
+            outcome.accept(saved);
+        });
+    }
+
+    public Memory.@Nullable Load memory() {
+        return memory;
     }
 
     public boolean hasGuest() {

@@ -17,6 +17,8 @@ import io.holdfast.core.decision.placement.Architectures;
 import io.holdfast.core.decision.placement.MacAddresses;
 import io.holdfast.core.decision.recovery.PlannedEnds;
 import io.holdfast.core.decision.recovery.RestartPlanning;
+import io.holdfast.core.health.MachineVersions;
+import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DistributedSwitch;
 import io.holdfast.core.inventory.Hardware;
@@ -91,6 +93,14 @@ public final class Arrivals {
                 found.add(blocked(vm.name(), Phrase.ARRIVAL_NO_DISC, cluster, discName(shipment, disc)));
             }
         }
+        if (shipment.suspension() != null
+                && MachineVersions.nowhere(turn.health.values(), shipment.vm().hardware())) {
+            found.add(blocked(
+                    vm.name(),
+                    Phrase.ARRIVAL_NO_MACHINE,
+                    cluster,
+                    shipment.vm().hardware().machineVersion()));
+        }
         if (Architectures.refusal(turn.cluster(), vm) instanceof Rejected foreign) {
             found.add(foreign);
         }
@@ -109,10 +119,19 @@ public final class Arrivals {
             if (!(turn.volumes().get(copy.copy().id()) instanceof Volume volume && expected.equals(volume.source()))) {
                 return blocked(shipment.vm().name(), Phrase.LEAVING_OUTDATED);
             }
+            if (shipment.suspension() != null
+                    && !(turn.datastores().get(volume.datastore()) instanceof Datastore place && place.holdsMemory())) {
+                return blocked(shipment.vm().name(), Phrase.ARRIVAL_NO_MEMORY, turn.name(volume.datastore()));
+            }
             finishVolume(turn, shipment, copy);
         }
-        if (nested.apply(new Request.AddVm(relocate(turn, receive))) instanceof Rejected refused) {
+        if (nested.apply(new Request.AddVm(relocate(turn, receive, shipment.vm().atNextStart())))
+                instanceof Rejected refused) {
             return refused;
+        }
+        if (shipment.suspension() != null) {
+            // Saved memory fits only the computer that it ran on, so pending changes go on waiting.
+            turn.put(turn.vm(id).waitingFor(relocate(turn, receive, shipment.vm())));
         }
         // Its disks have not gone back in time, and Windows must not think so.
         turn.put(turn.vm(id).but().generation(shipment.vm().generation()).build());
@@ -188,9 +207,8 @@ public final class Arrivals {
                 why.reason().message().asArgument(why.arguments()));
     }
 
-    private static Vm relocate(StepDraft turn, CrossClusterRequest.Receive receive) {
+    private static Vm relocate(StepDraft turn, CrossClusterRequest.Receive receive, Vm vm) {
         Shipment shipment = receive.shipment();
-        Vm vm = shipment.vm().atNextStart();
         Hardware hardware = vm.hardware()
                 .with(sameDisc(turn, shipment, vm.hardware().disc()))
                 .withDrivers(sameDisc(turn, shipment, vm.hardware().devices().drivers()));
@@ -204,8 +222,8 @@ public final class Arrivals {
     }
 
     private static Snapshot relocate(Snapshot snapshot, CrossClusterRequest.Receive receive) {
-        Snapshot moved =
-                snapshot.onlyIn(relocate(snapshot.disks(), receive.copies())).withMemory(null);
+        Snapshot moved = snapshot.onlyIn(relocate(snapshot.disks(), receive.copies()))
+                .withMemory(snapshot.due() ? snapshot.memory() : null);
         if (!(snapshot.settings() instanceof Snapshot.Settings then)) {
             return moved;
         }

@@ -34,6 +34,7 @@ public final class CrossClusterSteps {
         return switch (request) {
             case CrossClusterRequest.Begin begin -> Departures.begin(turn, begin);
             case CrossClusterRequest.Stop stop -> Departures.stop(turn, stop, nested);
+            case CrossClusterRequest.Pause pause -> Departures.pause(turn, pause, nested);
             case CrossClusterRequest.Seal seal -> Departures.seal(turn, seal);
             case CrossClusterRequest.Cancel cancel -> Departures.cancel(turn, cancel.vm(), nested);
             case CrossClusterRequest.Release release -> Departures.release(turn, release, nested);

@@ -49,7 +49,7 @@ public final class DepartureGuard {
         if (!(turn.vms().get(was.id()) instanceof Vm is) || !is.disks().equals(was.disks())) {
             return true;
         }
-        boolean copying = departure.stage() == Departure.Stage.COPYING;
+        boolean copying = departure.mayRun();
         if (!copying && is.requested() == RequestedState.STARTED) {
             return true;
         }

@@ -24,11 +24,13 @@ import io.holdfast.core.inventory.PortGroup;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
+import io.holdfast.core.volumes.Memory;
 import io.holdfast.core.volumes.Snapshot;
 import io.holdfast.core.volumes.Succession;
 import io.holdfast.core.volumes.Volume;
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The source cluster's side of a VM's migration to another cluster. */
 public final class Departures {
+    private static final int NAME_DIGITS = 8;
+
     private Departures() {}
 
     /** Collects what the target needs to know of a VM. */
@@ -103,6 +107,9 @@ public final class Departures {
                 && turn.alarmed(Message.ALARM_SHUTDOWN_IGNORED, vm.id().value())) {
             found.add(blocked(vm.name(), Phrase.LEAVING_SHUTDOWN_IGNORED, vm.name()));
         }
+        if (resumes(turn, vm)) {
+            found.add(notYet(vm.name(), Phrase.LEAVING_RESUMES));
+        }
         Shipment shipment = ship(turn.stored(), vm);
         for (Snapshot snapshot : shipment.snapshots()) {
             if (snapshot.history() != null) {
@@ -152,14 +159,10 @@ public final class Departures {
             return overtaken(turn, stop.vm());
         }
         Vm vm = turn.vm(stop.vm());
-        if (turn.snapshots().values().stream()
-                .anyMatch(each -> each.vm().equals(vm.id()) && (each.busy() || each.inRun()))) {
-            return notYet(vm.name(), Phrase.LEAVING_SNAPSHOT_WORK);
+        if (requireRest(turn, vm) instanceof Rejected busy) {
+            return busy;
         }
         boolean runs = vm.requested() == RequestedState.STARTED;
-        if (runs && turn.haFrozen()) {
-            return Rejected.frozen(vm.name());
-        }
         put(turn, departure.stopping(runs));
         return runs
                 ? nested.apply(new Request.StopVm(
@@ -167,7 +170,62 @@ public final class Departures {
                 : null;
     }
 
+    /** The report of the suspend leads on to {@link Departure.Stage#STOPPING}: see {@code Suspensions.told}. */
+    static @Nullable Rejected pause(StepDraft turn, CrossClusterRequest.Pause pause, Nested nested) {
+        if (!(find(turn, pause.vm(), pause.attempt(), Departure.Stage.COPYING) instanceof Departure departure)
+                || !Departure.isPause(pause.suspend())) {
+            return overtaken(turn, pause.vm());
+        }
+        Vm vm = turn.vm(pause.vm());
+        if (requireRest(turn, vm) instanceof Rejected busy) {
+            return busy;
+        }
+        if (turn.moves().get(vm.id()) instanceof Move wish && wish.stage() == Move.Stage.WAITING) {
+            turn.removeMove(vm.id()); // It may wait for ever, and would end with this run.
+        }
+        // The table refuses a suspend of any VM that has the mark.
+        turn.change(new Change.RemoveDeparture(vm.id()));
+        Rejected refused = Rejected.first(PauseFitness.whyNotSaved(turn, vm), PauseFitness.whyNotNow(turn, vm));
+        if (refused == null) {
+            refused = nested.apply(suspendFor(pause));
+        }
+        put(turn, departure.pausing());
+        return refused;
+    }
+
+    /** The suspend that this step begins. */
+    public static Request.AddSnapshot suspendFor(CrossClusterRequest.Pause pause) {
+        String id = pause.suspend().value();
+        String name = id.substring(0, Math.min(id.length(), Departure.PAUSE_PREFIX.length() + NAME_DIGITS));
+        return new Request.AddSnapshot(pause.suspend(), pause.vm(), name, "", "", Memory.Wish.SUSPEND);
+    }
+
+    private static @Nullable Rejected requireRest(StepDraft turn, Vm vm) {
+        if (hasSnapshotWork(turn, vm.id())) {
+            return notYet(vm.name(), Phrase.LEAVING_SNAPSHOT_WORK);
+        }
+        if (resumes(turn, vm)) {
+            return notYet(vm.name(), Phrase.LEAVING_RESUMES);
+        }
+        return vm.requested() == RequestedState.STARTED && turn.haFrozen() ? Rejected.frozen(vm.name()) : null;
+    }
+
+    private static boolean hasSnapshotWork(StepDraft turn, VmId vm) {
+        return turn.snapshots().values().stream()
+                .anyMatch(each -> each.vm().equals(vm) && (each.busy() || each.inRun()));
+    }
+
+    private static boolean resumes(StepDraft turn, Vm vm) {
+        return vm.requested() == RequestedState.STARTED
+                && turn.stored().suspended().containsKey(vm.id());
+    }
+
     static @Nullable Rejected seal(StepDraft turn, CrossClusterRequest.Seal seal) {
+        if (find(turn, seal.vm(), seal.attempt(), Departure.Stage.PAUSING) != null) {
+            return hasSnapshotWork(turn, seal.vm())
+                    ? notYet(turn.name(seal.vm()), Phrase.LEAVING_MAY_RUN)
+                    : blocked(turn.name(seal.vm()), Phrase.LEAVING_NOT_PAUSED);
+        }
         if (!(find(turn, seal.vm(), seal.attempt(), Departure.Stage.STOPPING) instanceof Departure departure)) {
             return overtaken(turn, seal.vm());
         }

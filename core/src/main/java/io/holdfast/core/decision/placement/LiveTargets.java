@@ -184,8 +184,11 @@ public final class LiveTargets {
     }
 
     private @Nullable Sentence misfit(Demand demand, HostCpu there) {
-        HostCpu here = ClusterCpus.of(turn, demand.source());
-        GuestCpu guest = unread(demand) ? null : demand.cpu();
+        return misfit(ClusterCpus.of(turn, demand.source()), unread(demand) ? null : demand.cpu(), there);
+    }
+
+    /** Why a guest of a host with the CPU {@code here} can't go on on this one, which may be of another cluster. */
+    public @Nullable Sentence misfit(@Nullable HostCpu here, @Nullable GuestCpu guest, HostCpu there) {
         String vendor = guest != null && !guest.vendor().isEmpty() ? guest.vendor() : here == null ? "" : here.vendor();
         if (!there.mayBeOf(vendor)) {
             return new Sentence(Phrase.CPU_OTHER_VENDOR, List.of(vendor, there.vendor()));

@@ -3,6 +3,7 @@ package io.holdfast.core.decision.recovery;
 import io.holdfast.core.About;
 import io.holdfast.core.Change;
 import io.holdfast.core.StepDraft;
+import io.holdfast.core.crosscluster.Departure;
 import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
@@ -56,11 +57,24 @@ public final class Suspensions {
                 turn.change(new Change.PutSnapshot(
                         snapshot.ready(false).with(doomed ? saved.shelved() : saved.dueAfter(last))));
                 if (!doomed) {
-                    turn.put(vm.requested() == RequestedState.STARTED ? vm.withRequested(RequestedState.STOPPED) : vm);
+                    keepDown(turn, vm, snapshot);
                     turn.tell(Message.VM_SUSPENDED, About.of(run.host(), vm.id()), vm.name());
                 }
             }
         }
+    }
+
+    /** A guest that was paused for a change of cluster goes on at once if that was called off meanwhile. */
+    private static void keepDown(StepDraft turn, Vm vm, Snapshot suspend) {
+        boolean runs = vm.requested() == RequestedState.STARTED;
+        if (Departure.isPause(suspend.id())) {
+            if (!(turn.stored().departures().get(vm.id()) instanceof Departure departure)
+                    || departure.stage() != Departure.Stage.PAUSING) {
+                return;
+            }
+            turn.change(new Change.PutDeparture(departure.stopping(runs)));
+        }
+        turn.put(runs ? vm.withRequested(RequestedState.STOPPED) : vm);
     }
 
     /** Any run has ended. */

@@ -171,6 +171,7 @@ record RequestText(Phrase what, String subject, About about) {
                 new RequestText(
                         Phrase.DID_MOVE_VM, turn.name(begin.vm()) + " → " + begin.cluster(), About.of(begin.vm()));
             case CrossClusterRequest.Stop stop -> of(turn, Phrase.DID_STOP_VM, stop.vm());
+            case CrossClusterRequest.Pause pause -> of(turn, Phrase.DID_PAUSE_FOR_CLUSTER, pause.vm());
             case CrossClusterRequest.Seal seal -> of(turn, Phrase.DID_SEAL_VM, seal.vm());
             case CrossClusterRequest.Cancel cancel -> of(turn, Phrase.DID_CANCEL_DEPARTURE, cancel.vm());
             case CrossClusterRequest.Release(Shipment sent, var _, var _, var _) ->

@@ -7,6 +7,7 @@ import io.holdfast.core.State;
 import io.holdfast.core.crosscluster.CrossClusterRequest;
 import io.holdfast.core.crosscluster.Departure;
 import io.holdfast.core.crosscluster.DiskCopy;
+import io.holdfast.core.crosscluster.GuestWish;
 import io.holdfast.core.crosscluster.Shipment;
 import io.holdfast.core.crosscluster.Ties;
 import io.holdfast.core.decision.RequestPreview;
@@ -25,6 +26,7 @@ import io.holdfast.manager.frame.engine.Answer;
 import io.holdfast.manager.frame.engine.Submission;
 import io.holdfast.manager.frame.link.HostCalls;
 import io.holdfast.manager.frame.problem.ProblemException;
+import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.frame.problem.Words;
 import io.holdfast.manager.frame.tasks.Progress;
 import io.holdfast.manager.frame.tasks.Task;
@@ -45,8 +47,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * One try to take the VMs of an order to another cluster: it copies, shuts the guests down, copies the rest, and hands
- * all VMs over at once.
+ * One try to take the VMs of an order to another cluster: it copies, pauses the guest or shuts the guests down, copies
+ * the rest, and hands all VMs over at once.
  */
 final class Attempt extends CopyAttempt {
     /** The guest is down meanwhile, and could run in its own cluster. */
@@ -67,6 +69,8 @@ final class Attempt extends CopyAttempt {
 
     private volatile boolean copies;
     private volatile boolean stoppedGuest;
+    /** The guest was to pause when this attempt began, so it is not restarted. */
+    private boolean promisedPause;
 
     Attempt(Preflight preflight, VolumesFeature volumes, Task task) {
         super(preflight, volumes, task);
@@ -79,10 +83,11 @@ final class Attempt extends CopyAttempt {
 
     @Override
     void run() throws InterruptedException {
-        begin();
+        Datastore datastore = awaitVerdict();
+        begin(datastore);
         // Those that are off go first, so that no guest is down while whole disks are copied.
         List<VmId> running = order.vms().stream().filter(this::isToRun).toList();
-        finish(order.vms().stream().filter(vm -> !running.contains(vm)).toList());
+        finish(order.vms().stream().filter(vm -> !running.contains(vm)).toList(), datastore);
         for (VmId vm : running) {
             copyAhead(vm, MOST_ROUNDS, true);
         }
@@ -90,13 +95,12 @@ final class Attempt extends CopyAttempt {
         for (VmId vm : running.subList(0, Math.max(0, running.size() - 1))) {
             copyAhead(vm, 1, false);
         }
-        finish(running);
+        finish(running, datastore);
         progress = Progress.running(CrossClusterText.HANDING_OVER.of());
         handOver();
     }
 
-    private void begin() throws InterruptedException {
-        Datastore datastore = awaitVerdict();
+    private void begin(Datastore datastore) throws InterruptedException {
         String cluster = target.state().cluster().name();
         for (VmId vm : order.vms()) {
             State state = source.state();
@@ -133,7 +137,8 @@ final class Attempt extends CopyAttempt {
             State state = source.state();
             Preflight.Verdict verdict = preflight.judge(state, order);
             if (verdict.blockers().isEmpty() && verdict.datastore() instanceof Datastore datastore) {
-                if (reachesDisks(state, datastore) || waited(since, PATIENCE)) {
+                if ((reachesDisks(state, datastore) && !hasUnfinishedPause(state)) || waited(since, PATIENCE)) {
+                    promisedPause = verdict.pauses();
                     return datastore;
                 }
             } else if (waited(since, PATIENCE)) {
@@ -143,6 +148,14 @@ final class Attempt extends CopyAttempt {
             }
             frame.workers().sleep(LOOK.multipliedBy(5));
         }
+    }
+
+    /** A host may still save the memory for a former leader. The guest goes on by itself afterwards. */
+    private boolean hasUnfinishedPause(State state) {
+        return state.snapshots().values().stream()
+                .anyMatch(each -> order.vms().contains(each.vm())
+                        && Departure.isPause(each.id())
+                        && each.stage() != Snapshot.Stage.READY);
     }
 
     private boolean reachesDisks(State state, Datastore datastore) {
@@ -212,7 +225,10 @@ final class Attempt extends CopyAttempt {
 
     /** @param finishes the disks whose present content is sent too */
     private void copy(VmId vm, CrossClusterText step, Predicate<Disk> finishes) throws InterruptedException {
-        List<Snapshot> snapshots = Departures.readySnapshots(source.state().stored(), vm);
+        // A guest that is to run deletes its suspend as it goes on.
+        List<Snapshot> snapshots = Departures.readySnapshots(source.state().stored(), vm).stream()
+                .filter(each -> !each.due() || step != CrossClusterText.COPYING_AHEAD)
+                .toList();
         List<DiskTransfer> open =
                 transfersOf(vm).stream().filter(each -> each.whole() == null).toList();
         doneBytes = 0;
@@ -237,8 +253,8 @@ final class Attempt extends CopyAttempt {
         copied.put(vm, snapshots.stream().map(Snapshot::id).toList());
     }
 
-    /** Shuts these VMs down, each before those on which it depends, and copies the rest of their disks. */
-    private void finish(List<VmId> vms) throws InterruptedException {
+    /** Pauses these VMs or shuts them down, each before those on which it depends, and copies the rest. */
+    private void finish(List<VmId> vms, Datastore datastore) throws InterruptedException {
         if (vms.isEmpty()) {
             return;
         }
@@ -248,14 +264,60 @@ final class Attempt extends CopyAttempt {
         requireTaken();
         Ties ties = Partners.collect(source.state().stored(), order.vms());
         List<VmId> left = new ArrayList<>(vms);
+        if (order.vms().size() == 1 && awaitPausable(vms.getFirst(), datastore)) {
+            pause(left.removeFirst());
+        }
         while (!left.isEmpty()) {
             List<VmId> next = ties.withoutDependents(left);
             stop(next);
             left.removeAll(next);
         }
         for (VmId vm : vms) {
-            copy(vm, CrossClusterText.COPYING_REST, _ -> true);
+            boolean suspended = source.state().stored().suspended().containsKey(vm);
+            copy(vm, suspended ? CrossClusterText.COPYING_MEMORY : CrossClusterText.COPYING_REST, _ -> true);
+            if (suspended && transfersOf(vm).stream().noneMatch(DiskTransfer::holdsMemory)) {
+                throw CrossClusterText.MEMORY_MISSING.refusal();
+            }
         }
+    }
+
+    /** False: the guest is to be shut down, or does not run. */
+    private boolean awaitPausable(VmId vm, Datastore datastore) throws InterruptedException {
+        long since = frame.workers().nanos();
+        while (order.guest() != GuestWish.RESTART && isToRun(vm)) {
+            State state = source.state();
+            if (!(preflight.whyNotPaused(state, vm(state, vm), order, datastore) instanceof Rejected why)) {
+                return true;
+            }
+            boolean lasts = why.code() != Rejected.Code.NOT_NOW;
+            if (lasts && !promisedPause && order.guest() == GuestWish.AUTO) {
+                return false;
+            }
+            if (lasts || waited(since, PATIENCE)) {
+                throw ProblemException.of(why);
+            }
+            progress = Progress.waiting(Words.of(ProblemException.of(why)));
+            check();
+            frame.workers().sleep(LOOK);
+        }
+        return false;
+    }
+
+    private void pause(VmId vm) throws InterruptedException {
+        var pause = new CrossClusterRequest.Pause(vm, id, new SnapshotId(Departure.PAUSE_PREFIX + UUID.randomUUID()));
+        store(vm, PATIENCE, pause);
+        progress = Progress.running(CrossClusterText.PAUSING.of());
+        try {
+            boolean _ =
+                    volumes.snapshots().take(source, SnapshotWorks.Store.unasked(source), Departures.suspendFor(pause));
+        } catch (ProblemException failed) {
+            // Another attempt would copy the disks again, and most likely meet the same refusal.
+            throw failed.code().equals(ProblemText.SNAPSHOT_FAILED.code())
+                    ? CrossClusterText.NOT_PAUSED.refusal(Words.of(failed))
+                    : failed;
+        }
+        stoppedGuest = true;
+        store(vm, PATIENCE, new CrossClusterRequest.Seal(vm, id));
     }
 
     /** A guest is ended only while the target would take it, with all its ties. */

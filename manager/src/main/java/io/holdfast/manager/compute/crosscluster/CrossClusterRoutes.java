@@ -1,7 +1,10 @@
 package io.holdfast.manager.compute.crosscluster;
 
 import io.holdfast.api.Api;
+import io.holdfast.core.Rejected;
 import io.holdfast.core.State;
+import io.holdfast.core.crosscluster.GuestWish;
+import io.holdfast.core.crosscluster.Shipment;
 import io.holdfast.core.decision.crosscluster.Partners;
 import io.holdfast.core.inventory.Cluster;
 import io.holdfast.core.inventory.Datastore;
@@ -17,6 +20,7 @@ import io.holdfast.manager.frame.http.Page;
 import io.holdfast.manager.frame.http.Route;
 import io.holdfast.manager.frame.http.WriteRequest;
 import io.holdfast.manager.frame.problem.ProblemException;
+import io.holdfast.manager.frame.problem.ProblemText;
 import io.holdfast.manager.frame.problem.Words;
 import io.holdfast.manager.frame.tasks.NewTask;
 import io.holdfast.manager.frame.tasks.Task;
@@ -25,11 +29,13 @@ import io.holdfast.manager.frame.view.Fields;
 import io.holdfast.manager.frame.view.References;
 import io.javalin.http.Context;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Takes VMs or a template to another cluster, or tells what would refuse that. */
 record CrossClusterRoutes(Frame frame, Preflight preflight) {
@@ -43,12 +49,13 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
     private void preview(Context context) {
         var found = frame.directory().vm(context.pathParam("vm"));
         Order order = read(
-                found,
-                Objects.requireNonNullElse(context.queryParam("cluster"), ""),
-                Objects.requireNonNullElse(context.queryParam("datastore"), ""),
-                Boolean.TRUE.equals(Page.flag(context, "discardMemory")),
-                Boolean.TRUE.equals(Page.flag(context, "withPartners")),
-                networks(context));
+                        found,
+                        Objects.requireNonNullElse(context.queryParam("cluster"), ""),
+                        Objects.requireNonNullElse(context.queryParam("datastore"), ""),
+                        Boolean.TRUE.equals(Page.flag(context, "discardMemory")),
+                        Boolean.TRUE.equals(Page.flag(context, "withPartners")),
+                        networks(context))
+                .withGuest(guest(context));
         State target = preflight.target(order).state();
         State source = found.loop().state();
         Preflight.Verdict verdict = preflight.judge(source, order);
@@ -60,7 +67,10 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                                 verdict.datastore() instanceof Datastore chosen
                                         ? References.datastore(target, chosen.id())
                                         : null)
-                        .restarts(verdict.restarts())
+                        .restarts(!verdict.pauses()
+                                && Preflight.ship(source, order).stream().anyMatch(Shipment::starts))
+                        .pauses(verdict.pauses())
+                        .whyRestart(whyRestart(verdict))
                         .partners(Partners.around(source.stored(), found.thing().id()).stream()
                                 .skip(1)
                                 .map(partner -> References.vm(source, partner))
@@ -68,6 +78,25 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
                         .blockers(verdict.blockers().stream()
                                 .map(each -> Words.of(each).text())
                                 .toList()));
+    }
+
+    static Api.@Nullable Text whyRestart(Preflight.Verdict verdict) {
+        return verdict.whyRestart() instanceof Rejected why
+                ? Words.of(ProblemException.of(why)).text()
+                : null;
+    }
+
+    static GuestWish guest(Context context) {
+        String word = Objects.requireNonNullElse(context.queryParam("guest"), "auto");
+        return Stream.of(GuestWish.values())
+                .filter(wish -> wish.name().toLowerCase(Locale.ROOT).equals(word))
+                .findFirst()
+                .orElseThrow(() ->
+                        ProblemException.about("guest", ProblemText.PARAMETER, "guest", word, "auto, pause, restart"));
+    }
+
+    static GuestWish guest(Fields fields) {
+        return fields.has("guest") ? fields.constant("guest", GuestWish.values()) : GuestWish.AUTO;
     }
 
     static List<String> networks(Context context) {
@@ -84,12 +113,13 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
         Vm vm = found.thing();
         Fields fields = Fields.of(context.body());
         Order order = read(
-                found,
-                fields.text("cluster"),
-                fields.text("datastore", ""),
-                fields.flag("discardMemory", false),
-                fields.flag("withPartners", false),
-                fields.has("networks") ? fields.texts("networks") : List.of());
+                        found,
+                        fields.text("cluster"),
+                        fields.text("datastore", ""),
+                        fields.flag("discardMemory", false),
+                        fields.flag("withPartners", false),
+                        fields.has("networks") ? fields.texts("networks") : List.of())
+                .withGuest(guest(fields));
         fields.end();
         List<ProblemException> blockers =
                 preflight.judge(found.loop().state(), order).blockers();
@@ -195,6 +225,6 @@ record CrossClusterRoutes(Frame frame, Preflight preflight) {
         String chosen = datastore.isEmpty()
                 ? ""
                 : Directory.datastoreIn(target, "datastore", datastore).id().value();
-        return new Order(vms, target.cluster().id(), chosen, discardsMemory, networks);
+        return new Order(vms, target.cluster().id(), chosen, discardsMemory, networks, GuestWish.AUTO);
     }
 }

@@ -116,6 +116,8 @@ final class CrossClusterTasks implements Follower {
             if (!frame.tasks().leadsIn(epoch) || Commits.undecided(failure)) {
                 return null;
             }
+            // The guest goes on at once. This also waits for a cancellation whose step the attempt has already seen.
+            order.vms().forEach(vm -> Leftovers.tryTo(() -> leftovers.callOff(source, vm)));
             if (frame.tasks().get(task.id()).orElse(null) instanceof TaskStatus now
                     && !now.task().cancelledBy().isEmpty()) {
                 return now.task().takenBack(TaskText.OVERTAKEN.of());
@@ -180,7 +182,7 @@ final class CrossClusterTasks implements Follower {
     private Progress awaitStarts(Task task, ClusterLoop target, List<VmId> ids) throws InterruptedException {
         long since = frame.workers().nanos();
         while (ids.stream().anyMatch(target.state().recoveries()::containsKey)
-                && frame.workers().nanos() - since < START_LIMIT.toNanos()) {
+                && (frame.workers().nanos() - since < START_LIMIT.toNanos() || loadsMemory(target.state(), ids))) {
             frame.workers().sleep(LOOK);
         }
         State state = target.state();
@@ -193,6 +195,14 @@ final class CrossClusterTasks implements Follower {
             }
         }
         return Progress.DONE;
+    }
+
+    /** That takes as long as the guest is large. */
+    private static boolean loadsMemory(State state, List<VmId> ids) {
+        return ids.stream()
+                .anyMatch(id -> state.stored().suspended().containsKey(id)
+                        && state.placements().get(id) instanceof Placement run
+                        && run.live());
     }
 
     static boolean isCancelled(Frame frame, Task task) {

@@ -6,6 +6,8 @@ import io.holdfast.manager.frame.problem.Catalogue;
 enum CrossClusterText implements Catalogue {
     COPYING_AHEAD,
     COPYING_REST,
+    PAUSING,
+    COPYING_MEMORY,
     COPYING_TEMPLATE,
     HANDING_OVER,
     AWAITS_BACKUP,
@@ -19,6 +21,8 @@ enum CrossClusterText implements Catalogue {
     AGENT_TOO_OLD,
     COPY_FAILED,
     COPY_STALLED,
+    NOT_PAUSED,
+    MEMORY_MISSING,
     STAYS,
     NOT_STARTED,
     HOST_SERVES_CEPH,

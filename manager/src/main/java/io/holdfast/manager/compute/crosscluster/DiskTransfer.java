@@ -37,6 +37,7 @@ final class DiskTransfer implements AutoCloseable {
     private final Watch watch;
     private final Set<SnapshotId> sent = new HashSet<>();
     private String baseTag = "";
+    private boolean holdsMemory;
     private @Nullable DiskCopy whole;
 
     /** Hears how the transfer gets on, and throws to give it up. */
@@ -92,18 +93,23 @@ final class DiskTransfer implements AutoCloseable {
     /** A temporary snapshot only shortens the last copy, so the target does not keep it. */
     void sendSnapshot(State source, Snapshot snapshot) throws InterruptedException {
         String kept = Departure.isTemporary(snapshot.id()) ? "" : snapshot.tag();
-        send(source, snapshot.tag(), DiskPiece.End.newBuilder().setTag(kept));
+        send(source, snapshot.tag(), snapshot.due(), DiskPiece.End.newBuilder().setTag(kept));
         sent.add(snapshot.id());
         baseTag = snapshot.tag();
     }
 
     /** Sends the present content, which nobody may write any more, and has the volume finished. */
     void sendRest(State source) throws InterruptedException {
-        send(source, "", DiskPiece.End.newBuilder().setLast(true));
+        send(source, "", false, DiskPiece.End.newBuilder().setLast(true));
         long sizeBytes = receiver.awaitResult().getDiskContent().getSizeBytes();
         whole = new DiskCopy(
                 plan.original(),
                 plan.copy().resized(Math.max(sizeBytes, plan.copy().sizeBytes())));
+    }
+
+    /** The copy has the memory of the suspended guest. */
+    boolean holdsMemory() {
+        return holdsMemory;
     }
 
     /** Null: it is not finished. */
@@ -112,7 +118,8 @@ final class DiskTransfer implements AutoCloseable {
         return whole;
     }
 
-    private void send(State source, String tag, DiskPiece.End.Builder end) throws InterruptedException {
+    private void send(State source, String tag, boolean withMemory, DiskPiece.End.Builder end)
+            throws InterruptedException {
         Disk disk = plan.original();
         Datastore datastore = Objects.requireNonNull(source.datastores().get(disk.datastore()));
         SendDiskState.Builder asked = SendDiskState.newBuilder()
@@ -120,12 +127,15 @@ final class DiskTransfer implements AutoCloseable {
                 .setDisk(
                         AgentCommands.disk(new Disk("source", disk.datastore(), disk.volume(), 0, true, disk.format())))
                 .setTag(tag)
-                .setBaseTag(baseTag);
+                .setBaseTag(baseTag)
+                .setWithMemory(withMemory);
         Command.Builder command = Command.newBuilder().setSendDiskState(asked);
         try (PieceSession sender =
                 new PieceSession(sessions, source, reaching(source, datastore), disk.volume(), command)) {
             for (DiskPiece piece = sender.take(this::check); !piece.hasEnd(); piece = sender.take(this::check)) {
-                watch.advanced(piece.getOffset());
+                // Memory lies behind the disk's end.
+                watch.advanced(Math.min(piece.getOffset(), disk.sizeBytes()));
+                holdsMemory |= piece.hasMemory();
                 if (piece.getKindCase() != DiskPiece.KindCase.KIND_NOT_SET) {
                     receiver.send(piece);
                 }

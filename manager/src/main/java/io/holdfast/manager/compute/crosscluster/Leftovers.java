@@ -71,7 +71,7 @@ final class Leftovers {
         }
     }
 
-    private static void tryTo(Runnable work) {
+    static void tryTo(Runnable work) {
         try {
             work.run();
         } catch (ProblemException later) {

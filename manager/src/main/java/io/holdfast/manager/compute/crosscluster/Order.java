@@ -1,5 +1,6 @@
 package io.holdfast.manager.compute.crosscluster;
 
+import io.holdfast.core.crosscluster.GuestWish;
 import io.holdfast.core.inventory.ClusterId;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.frame.tasks.Task;
@@ -15,8 +16,14 @@ import java.util.TreeMap;
  * @param datastore its id; empty: the one with the most free space
  * @param networks the target's network for each of the source's that has another name there
  */
-record Order(List<VmId> vms, ClusterId target, String datastore, boolean discardsMemory, Map<String, String> networks) {
-    private static final int FIXED_REFERENCES = 3;
+record Order(
+        List<VmId> vms,
+        ClusterId target,
+        String datastore,
+        boolean discardsMemory,
+        Map<String, String> networks,
+        GuestWish guest) {
+    private static final int FIXED_REFERENCES = 4;
 
     /** In a pair of references, this marks a VM. No network has that name. */
     private static final String PARTNER = "+";
@@ -38,15 +45,25 @@ record Order(List<VmId> vms, ClusterId target, String datastore, boolean discard
                 networks.put(said.get(at), said.get(at + 1));
             }
         }
-        return new Order(vms, new ClusterId(said.get(0)), said.get(1), Boolean.parseBoolean(said.get(2)), networks);
+        return new Order(
+                vms,
+                new ClusterId(said.get(0)),
+                said.get(1),
+                Boolean.parseBoolean(said.get(2)),
+                networks,
+                GuestWish.valueOf(said.get(3)));
     }
 
     Order forVms(List<VmId> some) {
-        return new Order(some, target, datastore, discardsMemory, networks);
+        return new Order(some, target, datastore, discardsMemory, networks, guest);
+    }
+
+    Order withGuest(GuestWish wish) {
+        return new Order(vms, target, datastore, discardsMemory, networks, wish);
     }
 
     Object[] references() {
-        List<Object> all = new ArrayList<>(List.of(target.value(), datastore, discardsMemory));
+        List<Object> all = new ArrayList<>(List.of(target.value(), datastore, discardsMemory, guest.name()));
         new TreeMap<>(networks).forEach((from, to) -> all.addAll(List.of(from, to)));
         vms.stream().skip(1).forEach(vm -> all.addAll(List.of(PARTNER, vm.value())));
         return all.toArray();

@@ -6,11 +6,13 @@ import io.holdfast.core.State;
 import io.holdfast.core.crosscluster.CrossClusterRequest;
 import io.holdfast.core.crosscluster.Destination;
 import io.holdfast.core.crosscluster.DiskCopy;
+import io.holdfast.core.crosscluster.GuestWish;
 import io.holdfast.core.crosscluster.Shipment;
 import io.holdfast.core.crosscluster.Ties;
 import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.decision.crosscluster.Departures;
 import io.holdfast.core.decision.crosscluster.Partners;
+import io.holdfast.core.decision.crosscluster.PauseFitness;
 import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
@@ -48,10 +50,15 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
 
     /**
      * @param datastore null: the target has none that takes the disks
-     * @param restarts the guest is shut down once, and started in the target
+     * @param pauses the guest goes on in the target from its saved memory
+     * @param whyRestart null: no guest restarts, or that was asked for
      * @param blockers empty: the migration can begin
      */
-    record Verdict(@Nullable Datastore datastore, boolean restarts, List<ProblemException> blockers) {}
+    record Verdict(
+            @Nullable Datastore datastore,
+            boolean pauses,
+            @Nullable Rejected whyRestart,
+            List<ProblemException> blockers) {}
 
     TargetFolders folders() {
         return new TargetFolders(frame.folders());
@@ -101,7 +108,27 @@ record Preflight(Frame frame, AdmissionControl admission, VolumeUsage usage) {
                 blockers.add(refused);
             }
         }
-        return new Verdict(datastore, shipments.stream().anyMatch(Shipment::starts), blockers);
+        Shipment running =
+                shipments.stream().filter(Shipment::starts).findFirst().orElse(null);
+        if (running == null || datastore == null || order.guest() == GuestWish.RESTART) {
+            return new Verdict(datastore, false, null, blockers);
+        }
+        Rejected why = whyNotPaused(source, running.vm(), order, datastore);
+        if (why == null || why.code() == Rejected.Code.NOT_NOW) {
+            return new Verdict(datastore, true, null, blockers);
+        }
+        if (order.guest() == GuestWish.PAUSE) {
+            blockers.add(ProblemException.of(why));
+        }
+        return new Verdict(datastore, false, why, blockers);
+    }
+
+    /** See {@link PauseFitness#whyNot}. */
+    @Nullable
+    Rejected whyNotPaused(State source, Vm vm, Order order, Datastore datastore) {
+        State target = target(order).state();
+        return RequestPreview.pauseFitness(source, target)
+                .whyNot(vm, order.guest(), datastore, destination(source, vm, target, order));
     }
 
     private void tryArrival(State source, State target, Order order, Datastore datastore) {

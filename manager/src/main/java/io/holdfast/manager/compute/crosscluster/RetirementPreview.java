@@ -85,13 +85,12 @@ final class RetirementPreview {
                 attempt(name, () -> foresee(Directory.volumeIn(source, "volume", id)));
             }
             case VM -> {
+                Preflight.Verdict verdict = preflight.judge(source, order.forVms(load.vms()), foreseen);
                 for (Shipment each : Preflight.ship(source, order.forVms(load.vms()))) {
-                    add("vm", each.vm().name(), each.starts() ? "restart" : "move");
+                    add("vm", each.vm().name(), !each.starts() ? "move" : verdict.pauses() ? "pause" : "restart");
+                    items.getLast().whyRestart(each.starts() ? CrossClusterRoutes.whyRestart(verdict) : null);
                 }
-                preflight
-                        .judge(source, order.forVms(load.vms()), foreseen)
-                        .blockers()
-                        .forEach(why -> block(name, why));
+                verdict.blockers().forEach(why -> block(name, why));
             }
             case TEMPLATE -> {
                 add("template", name, "move");

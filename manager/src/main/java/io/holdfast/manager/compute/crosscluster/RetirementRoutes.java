@@ -30,11 +30,12 @@ record RetirementRoutes(Frame frame, Preflight preflight, HostRemoval hosts) {
     private void preview(Context context) {
         ClusterLoop source = frame.directory().cluster("cluster", context.pathParam("cluster"));
         Order order = read(
-                source,
-                Objects.requireNonNullElse(context.queryParam("to"), ""),
-                Objects.requireNonNullElse(context.queryParam("datastore"), ""),
-                Boolean.TRUE.equals(Page.flag(context, "discardMemory")),
-                CrossClusterRoutes.networks(context));
+                        source,
+                        Objects.requireNonNullElse(context.queryParam("to"), ""),
+                        Objects.requireNonNullElse(context.queryParam("datastore"), ""),
+                        Boolean.TRUE.equals(Page.flag(context, "discardMemory")),
+                        CrossClusterRoutes.networks(context))
+                .withGuest(CrossClusterRoutes.guest(context));
         Retirement asked = new Retirement(order, Boolean.TRUE.equals(Page.flag(context, "keepHosts")));
         Answers.json(
                 context,
@@ -49,11 +50,12 @@ record RetirementRoutes(Frame frame, Preflight preflight, HostRemoval hosts) {
         ClusterLoop source = frame.directory().cluster("cluster", context.pathParam("cluster"));
         Fields fields = Fields.of(context.body());
         Order order = read(
-                source,
-                fields.text("to"),
-                fields.text("datastore", ""),
-                fields.flag("discardMemory", false),
-                fields.has("networks") ? fields.texts("networks") : List.of());
+                        source,
+                        fields.text("to"),
+                        fields.text("datastore", ""),
+                        fields.flag("discardMemory", false),
+                        fields.has("networks") ? fields.texts("networks") : List.of())
+                .withGuest(CrossClusterRoutes.guest(fields));
         Retirement asked = new Retirement(order, fields.flag("keepHosts", false));
         fields.end();
 
