@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.decision.RequestPreview;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.DatastoreId;
 import io.holdfast.core.inventory.Disk;
@@ -186,6 +187,19 @@ class InUseTest {
         assertThat(snapshot())
                 .extracting(Snapshot::vm, Snapshot::stage, Snapshot::name, Snapshot::disks)
                 .containsExactly(heir.id(), Snapshot.Stage.READY, "before-2", List.of(disks.getFirst(), data));
+    }
+
+    @Test
+    void aVmWithADeletedVmsSnapshotsKeepsItsCluster() {
+        List<Disk> disks = List.of(made("a"), made("b"));
+        snapshotted(disks);
+        assertThat(ask(new Request.RemoveVm(VM))).isNull();
+        Vm other = World.machine(9).withDisks(disks.subList(1, 2));
+        assertThat(ask(new Request.AddVm(other))).isNull();
+
+        assertThat(RequestPreview.departureBlockers(world.state, other, false, List.of(other.id())))
+                .extracting(Rejected::message)
+                .contains(Refusal.REJECT_KEPT_SNAPSHOTS);
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.movement.Move;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.snapshots.KeptSnapshots;
 import io.holdfast.core.snapshots.SnapshotHolds;
 import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Phrase;
@@ -111,6 +112,9 @@ public final class Departures {
             found.add(notYet(vm.name(), Phrase.LEAVING_RESUMES));
         }
         Shipment shipment = ship(turn.stored(), vm);
+        if (KeptSnapshots.staysBehind(turn.stored(), shipment.disks()) instanceof Rejected kept) {
+            found.add(kept);
+        }
         for (Snapshot snapshot : shipment.snapshots()) {
             if (snapshot.history() != null) {
                 found.add(blocked(vm.name(), Phrase.LEAVING_HISTORY, snapshot.name()));
