@@ -71,7 +71,7 @@ restart() { # KIND NAME...
   shift
   keep_trying
   for name; do
-    [ "$kind" != mgr ] || install_lazy_bcrypt
+    [ "$kind" != mgr ] || mend_mgr_modules
     systemctl restart "ceph-$kind@$name.service"
   done
   for name; do

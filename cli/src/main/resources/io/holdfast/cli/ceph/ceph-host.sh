@@ -68,6 +68,8 @@ start() { # KIND NAME TEST...
 # ceph-crash runs as the user ceph, who can't read the administrator's key.
 make_crash_key() {
   if [ ! -e $crash_key ]; then
+    # Ceph 18 also reports an unused module that it can't load. One that is used and fails raises MGR_MODULE_ERROR.
+    ceph health mute RECENT_MGR_MODULE_CRASH --sticky
     key=$(ceph auth get client.crash 2>/dev/null || ceph auth get-or-create client.crash mon 'profile crash' mgr 'profile crash')
     echo "$key" | put $crash_key 600
   fi
@@ -223,7 +225,7 @@ enrol() { # DATASTORE HOST ADDRESS NETWORK FSID MONITORS KEY
 
 # Debian 13's bcrypt can't be loaded twice in one process, and each module of Ceph 18's ceph-mgr imports it. Without
 # those modules, nothing balances the disks or grows the pool. Debian 12 gets this too, for the day of its upgrade.
-install_lazy_bcrypt() {
+mend_mgr_modules() {
   install -dm 755 /etc/ceph/python /etc/systemd/system/ceph-mgr@.service.d
   put /etc/ceph/python/bcrypt.py 644 <<'X'
 """Loads the real bcrypt only for a module of ceph-mgr that uses it: https://tracker.ceph.com/issues/64213"""
@@ -240,6 +242,29 @@ def __getattr__(name):
         sys.path[:] = [folder for folder in sys.path if folder != here]
         del sys.modules["bcrypt"]
     return getattr(importlib.import_module("bcrypt"), name)
+X
+  put /etc/ceph/python/sitecustomize.py 644 <<'X'
+"""Gives each module of ceph-mgr a NOTIFY_TYPES. Ceph 18 reports a crash for each that has none, at each start."""
+import sys
+from importlib.machinery import PathFinder
+
+
+class DefaultNotifyTypes:
+    @staticmethod
+    def find_spec(name, path, target=None):
+        spec = PathFinder.find_spec(name, path) if name == "mgr_module" else None
+        if spec:
+            run = spec.loader.exec_module
+
+            def run_and_set(module):
+                run(module)
+                module.MgrModule.NOTIFY_TYPES = []
+
+            spec.loader.exec_module = run_and_set
+        return spec
+
+
+sys.meta_path.insert(0, DefaultNotifyTypes)
 X
   printf '[Service]\nEnvironment=PYTHONPATH=/etc/ceph/python\n' |
     put /etc/systemd/system/ceph-mgr@.service.d/lazy-bcrypt.conf 644
@@ -268,7 +293,7 @@ add_monitor() { # HOST; with a ceph-mgr, which counts usage and replicas
     ceph auth get-or-create "mgr.$1" mon 'allow profile mgr' osd 'allow *' mds 'allow *' -o $draft/keyring
     publish $draft "$lib/mgr/ceph-$1"
   fi
-  install_lazy_bcrypt
+  mend_mgr_modules
   start mgr "$1" true
 }
 

@@ -21,7 +21,15 @@ public final class CephKeysStory extends SetupStory {
         return List.of(
                 Map.entry("a guest that can't migrate keeps the pool's key valid", () -> heldUp(cluster.first())),
                 Map.entry("the same command ends the change", () -> finish(cluster, guests, began)),
-                Map.entry("Ceph refuses each former key", () -> refused(cluster.first())));
+                Map.entry("Ceph refuses each former key", () -> refused(cluster.first())),
+                Map.entry("the restarts of ceph-mgr raise no alarm", () -> quiet(cluster.first())));
+    }
+
+    private static String quiet(DebianServer server) {
+        String complaints = server.type("journalctl -u ceph-mgr@server1 | grep -c NOTIFY_TYPES || true");
+        LabException.require(complaints.strip().equals("0"), "ceph-mgr misses NOTIFY_TYPES " + complaints + " times");
+        says(server, "ceph health", "muted: RECENT_MGR_MODULE_CRASH");
+        return "none";
     }
 
     private static String heldUp(DebianServer server) {

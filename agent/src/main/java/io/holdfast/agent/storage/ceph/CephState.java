@@ -66,6 +66,9 @@ public final class CephState {
                             .getAsString()));
         }
         for (var check : health.getAsJsonObject("checks").entrySet()) {
+            if (new JsonPrimitive(true).equals(check.getValue().getAsJsonObject().get("muted"))) {
+                continue;
+            }
             if (check.getKey().equals("OSD_UPGRADE_FINISHED")) {
                 // Ceph 18 claims that all OSDs are upgraded as soon as one is.
                 result.addReasons("an upgrade of Ceph is not finished; see \"holdfast help ceph\"");
