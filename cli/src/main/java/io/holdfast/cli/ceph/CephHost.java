@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A host that runs Ceph's daemons, or is to run them. Each call runs one function of ceph-host.sh, ceph-care.sh or
- * ceph-keys.sh there.
+ * A host that runs Ceph's daemons, or is to run them. Each call runs one function of ceph-host.sh or of the scripts
+ * beside it there.
  *
  * @param disks the disks that a person has named for it
  * @param survey what was found there before any change
@@ -73,7 +73,7 @@ record CephHost(
     }
 
     static String functions() throws IOException {
-        return script("ceph-host.sh") + script("ceph-care.sh") + script("ceph-keys.sh");
+        return script("ceph-host.sh") + script("ceph-mgr.sh") + script("ceph-care.sh") + script("ceph-keys.sh");
     }
 
     private static String script(String name) throws IOException {

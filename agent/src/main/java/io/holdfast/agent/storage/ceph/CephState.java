@@ -66,7 +66,8 @@ public final class CephState {
                             .getAsString()));
         }
         for (var check : health.getAsJsonObject("checks").entrySet()) {
-            if (new JsonPrimitive(true).equals(check.getValue().getAsJsonObject().get("muted"))) {
+            if (new JsonPrimitive(true)
+                    .equals(check.getValue().getAsJsonObject().get("muted"))) {
                 continue;
             }
             if (check.getKey().equals("OSD_UPGRADE_FINISHED")) {
