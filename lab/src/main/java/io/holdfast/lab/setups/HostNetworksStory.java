@@ -3,9 +3,7 @@ package io.holdfast.lab.setups;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.lab.installation.DebianServer;
 import io.holdfast.lab.system.LabException;
-import io.holdfast.lab.system.LabPaths;
 import io.holdfast.lab.system.Programs;
-import io.holdfast.lab.system.Shell;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +17,6 @@ import picocli.CommandLine.Command;
         description = "One LACP bond gets all networks and a distributed switch. A wrong VLAN and MTU are undone.")
 public final class HostNetworksStory extends SetupStory {
     private static final String NETWORKS = "/clusters/default/host-networks";
-
-    private static final String INSTALLER = """
-        import sys, answers, network
-        number, folder = sys.argv[1:]
-        server = answers.Server('server', values={
-            'management': f'10.77.1.1{number}/24', 'management-vlan': '10', 'management-adapters': 'eno1',
-            'storage': f'10.77.2.1{number}/24', 'storage-vlan': '20', 'guest-adapters': 'none'})
-        for name, text in network.files(server, {'eno1': 'eno1', 'eno2': 'eno2'}).items():
-            open(f'{folder}/{name}', 'w').write(text)
-        """;
 
     /** A device that is made anew has another index, which stands first. */
     private static final String STORAGE = "ip -d -o link show storage | grep -oE '^[0-9]+| mtu [0-9]+| id [0-9]+'";
@@ -61,22 +49,11 @@ public final class HostNetworksStory extends SetupStory {
             return;
         }
         Path home = Programs.here().home();
-        Path folder = LabPaths.INSIDE.root().resolve("backup/" + server.name());
-        Shell.run("mkdir", folder.toString());
-        Shell.run(
-                "env",
-                "-C",
-                home + "/packaging/iso/installer",
-                "python3",
-                "-B",
-                "-c",
-                INSTALLER,
-                String.valueOf(server.number()),
-                folder.toString());
+        InstallerNetworks.write(
+                server, "management-vlan=10", "management-adapters=eno1", "storage-vlan=20", "guest-adapters=none");
         server.bring(home.resolve("lab/src/main/resources/io/holdfast/lab/host/lab-switch.sh"));
         server.bring(home.resolve(ReferenceCluster.OPEN_VSWITCH));
-        server.type(
-                "tar -C / --skip-old-files -xf open-vswitch.tar; cp /mnt/backup/$(hostname)/* /etc/systemd/network");
+        server.type("tar -C / --skip-old-files -xf open-vswitch.tar");
     }
 
     @Override

@@ -2,12 +2,16 @@ package io.holdfast.lab.setups;
 
 import io.holdfast.lab.installation.DebianServer;
 import io.holdfast.lab.installation.InstalledCeph;
+import io.holdfast.lab.machines.Network;
 import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Parallel;
 import io.holdfast.lab.system.Waiting;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Types the page about small clusters from its first block to its last, and breaks the two hosts in between. */
 @Command(
@@ -18,8 +22,20 @@ public final class TwoHostsStory extends SetupStory {
     /** Longer than the patience, so that a restart that the fault would cause has come. */
     private static final long WATCH_MILLIS = 20_000;
 
-    /** For this long an OSD that Ceph has given up waits for its peers, and then starts. Ceph's own is ten minutes. */
-    private static final long MARKDOWN_SECONDS = 30;
+    /** An OSD that Ceph has given up waits ten minutes for its peers, and then starts. The split outlasts that twice. */
+    private static final long SPLIT_MILLIS = 25 * 60_000;
+
+    private static final long LOSER_REBOOTS_AFTER_MILLIS = 12 * 60_000;
+
+    /** Ceph's monitors elect anew when one of them returns. An outage of the pool would last until the split ends. */
+    private static final long ELECTION_MILLIS = 30_000;
+
+    private static final long SWITCH_BOOT_MILLIS = 10 * 60_000;
+
+    @Option(
+            names = "--long-faults",
+            description = "begin with two hosts, and play only their split and the power cut with a late switch")
+    boolean longFaults;
 
     @Override
     Setup setup() {
@@ -28,18 +44,30 @@ public final class TwoHostsStory extends SetupStory {
 
     @Override
     public boolean grows() {
-        return true;
+        return !longFaults;
+    }
+
+    @Override
+    public void prepare(DebianServer server) {
+        InstallerNetworks.bootWith(server);
     }
 
     @Override
     String firstDatastore() {
-        return "trial";
+        return grows() ? "trial" : super.firstDatastore();
     }
 
     @Override
     List<Map.Entry<String, Supplier<String>>> steps(ReferenceCluster cluster, SetupGuests guests) {
         DebianServer first = cluster.first();
         DebianServer second = cluster.server("server2");
+        Map.Entry<String, Supplier<String>> split =
+                Map.entry("the hosts lose only each other, for 25 minutes", () -> split(cluster, guests));
+        Map.Entry<String, Supplier<String>> lateSwitch =
+                Map.entry("a power cut, and the switches boot for ten minutes", () -> lateSwitch(cluster, guests));
+        if (longFaults) {
+            return List.of(split, lateSwitch);
+        }
         return List.of(
                 Map.entry("one host with Ceph", () -> growToOne(cluster, guests)),
                 Map.entry("a second host joins", () -> joinSecond(cluster)),
@@ -47,7 +75,8 @@ public final class TwoHostsStory extends SetupStory {
                 Map.entry("Ceph grows to two hosts", () -> growToTwo(cluster, guests)),
                 Map.entry("server1 loses its power", () -> losePower(cluster, guests, first, second)),
                 Map.entry("server2 loses its power", () -> losePower(cluster, guests, second, first)),
-                Map.entry("the hosts lose only each other", () -> split(cluster, guests)),
+                split,
+                lateSwitch,
                 Map.entry("the witness is lost", () -> loseWitness(cluster, guests)),
                 Map.entry("a host with old data is left alone", () -> oldData(cluster, guests, first, second)),
                 Map.entry("holdfast upgrade covers the witness", () -> upgrade(cluster)),
@@ -107,11 +136,10 @@ public final class TwoHostsStory extends SetupStory {
         return result;
     }
 
-    /** Ceph chooses the survivor, whichever node leads. */
+    /** Ceph chooses the survivor, whichever node leads. That choice holds without a manager, and over a reboot. */
     private String split(ReferenceCluster cluster, SetupGuests guests) {
         calm(cluster, guests);
         String leader = cluster.leader();
-        cluster.first().type("ceph config set osd osd_max_markdown_period " + MARKDOWN_SECONDS);
         long began = SetupGuests.now();
         cluster.hypervisors().forEach(host -> host.isolate(true));
         cluster.await(
@@ -121,15 +149,64 @@ public final class TwoHostsStory extends SetupStory {
                 "no guest restarts");
         boolean firstWon = guests.timeline(cluster.first()).bootsAfter(began).isEmpty();
         DebianServer winner = cluster.hypervisors().get(firstWon ? 0 : 1);
-        String result = failedOver(guests, cluster.hypervisors().get(firstWon ? 1 : 0), winner, began, "split");
-        Waiting.pause(1000 * MARKDOWN_SECONDS + WATCH_MILLIS);
-        guests.awaitWrites();
+        DebianServer loser = cluster.hypervisors().get(firstWon ? 1 : 0);
+        String result = failedOver(guests, loser, winner, began, "split");
+        long restarted = SetupGuests.now();
+        cluster.hypervisors()
+                .forEach(host -> host.type("systemctl disable --now holdfast-supervisor; systemctl stop holdfast-manager"));
+        keepWriting(guests, began + LOSER_REBOOTS_AFTER_MILLIS);
+        loser.powerCut();
+        loser.powerOn();
+        loser.isolate(true);
+        keepWriting(guests, began + SPLIT_MILLIS);
+        long gap = cluster.hypervisors().stream()
+                .mapToLong(home -> guests.timeline(home).longestGapAfter(restarted))
+                .max()
+                .orElseThrow();
+        LabException.require(gap < ELECTION_MILLIS, "a guest has waited " + gap + " ms for its disk");
+        cluster.hypervisors().forEach(host -> {
+            says(host, "systemctl is-active holdfast-manager", "inactive");
+            requireNoRestart(guests, host, restarted);
+        });
         requireNoRestart(guests, winner, began);
         figures.put("splitLeaderFollowed", !winner.name().equals(leader));
+        figures.put("splitLongestGapMillis", gap);
         cluster.hypervisors().forEach(host -> host.isolate(false));
+        cluster.hypervisors().forEach(host -> host.type("systemctl enable --now holdfast-supervisor"));
         cluster.awaitWell();
-        cluster.first().type("ceph config rm osd osd_max_markdown_period");
-        return result + "; " + leader + " led, and Ceph chose " + winner.name();
+        return result + "; " + leader + " led, and Ceph chose " + winner.name() + "; the longest later gap was " + gap
+                + " ms";
+    }
+
+    /** Fails as soon as a guest has stopped writing for good. */
+    private static void keepWriting(SetupGuests guests, long until) {
+        while (SetupGuests.now() < until) {
+            guests.awaitWrites();
+            Waiting.pause(1_000);
+        }
+    }
+
+    /** Nobody types anything until all guests write again. */
+    private String lateSwitch(ReferenceCluster cluster, SetupGuests guests) {
+        mend(cluster, guests);
+        List<DebianServer> machines = Stream.concat(cluster.hypervisors().stream(), Stream.of(cluster.witness()))
+                .toList();
+        Parallel.run(machines.stream().<Runnable>map(machine -> machine::powerLoss).toList());
+        for (DebianServer machine : machines) {
+            machine.restorePower();
+            Stream.of(Network.values()).forEach(machine::pull);
+        }
+        Waiting.pause(SWITCH_BOOT_MILLIS);
+        long linked = SetupGuests.now();
+        machines.forEach(machine -> Stream.of(Network.values()).forEach(machine::insert));
+        cluster.hypervisors().forEach(home -> guests.awaitRestart(home, linked));
+        long millis = cluster.hypervisors().stream()
+                .mapToLong(home -> guests.timeline(home).bootsAfter(linked).getFirst().at() - linked)
+                .max()
+                .orElseThrow();
+        figures.put("lateSwitchFirstWriteMillis", millis);
+        mend(cluster, guests);
+        return "all guests write " + millis + " ms after the links";
     }
 
     private String loseWitness(ReferenceCluster cluster, SetupGuests guests) {

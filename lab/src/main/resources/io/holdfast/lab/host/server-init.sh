@@ -56,6 +56,9 @@ ip -batch - <<NETWORK
 link set m0 name eno1
 link set s0 name eno2
 link set b0 name eno3
+NETWORK
+# See InstallerNetworks.
+[ -e /etc/lab-networkd ] || ip -batch - <<NETWORK
 addr add 10.77.1.$((10 + n))/24 dev eno1
 link set eno1 up
 addr add 10.77.2.$((10 + n))/24 dev eno2
