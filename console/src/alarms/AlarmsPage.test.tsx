@@ -33,6 +33,13 @@ describe("the page of alarms", () => {
     expect(screen.queryByText("取消确认")).toBeNull();
   });
 
+  it("gives a button as the remedy where the console has one", async () => {
+    managerAnswers(overview({ ...alarm, remedy: { en: "Type `holdfast host power-on host2`.", zh: "" } }));
+    await show(<AlarmsPage />);
+    await screen.findByText("Host host2 is down.");
+    expect(document.querySelector(".alarm-remedy")?.textContent).toContain("Use “Host host2 › Power on”.");
+  });
+
   it("silences all alarms of an alarm's object", async () => {
     const writes = managerAnswers(overview(alarm));
     await show(<AlarmsPage />);

@@ -1,7 +1,9 @@
-import { screen, waitFor } from "@testing-library/react";
+import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
+import { EncryptionPage } from "../encryption/EncryptionPage";
 import { managerAnswers, press, type } from "../testing/manager";
 import { show } from "../testing/render";
+import { ActiveAlarms } from "./ActiveAlarms";
 import { Approvals } from "./Approvals";
 
 const patient = { timeout: 60_000 };
@@ -36,4 +38,31 @@ it("the first person can only withdraw a request", patient, async () => {
   expect(screen.queryByText("Approve")).toBeNull();
   await press("Withdraw");
   await waitFor(() => expect(writes).toEqual([["DELETE /approvals/5c1e", null]]), patient);
+});
+
+it("the page of encryption lets the second person confirm the first one's key", patient, async () => {
+  const keys = { state: "off", provider: "built-in", keys: 0, lockedKeys: 0, neededRecoveryKeys: [], encryptedVms: 0 };
+  const writes = managerAnswers({ "GET /approvals": { items: [waiting] }, "GET /encryption": keys });
+  await show(<EncryptionPage />);
+  await screen.findByText(waiting.text.en);
+  await press("Approve");
+  fireEvent.change(screen.getByLabelText("Recovery key", { selector: "textarea" }), {
+    target: { value: "HFRK1-AAAA" },
+  });
+  await press("Approve");
+  const approval = ["POST /approvals/5c1e/actions/approve", { recoveryKey: "HFRK1-AAAA" }];
+  await waitFor(() => expect(writes).toEqual([approval]), patient);
+});
+
+it("the alarm of a request has the button that approves it", patient, async () => {
+  const alarm = { id: "c1/ALARM_SECOND_PERSON/subject", severity: "warning", since: waiting.at, text: waiting.text };
+  const writes = managerAnswers({
+    "GET /approvals": { items: [{ ...waiting, needsRecoveryKey: false }] },
+    "GET /alarm-overview": { items: [alarm], total: 1 },
+  });
+  await show(<ActiveAlarms />);
+  await screen.findByText(waiting.text.en);
+  await press("Approve");
+  await press("Approve");
+  await waitFor(() => expect(writes.map(([call]) => call)).toEqual(["POST /approvals/5c1e/actions/approve"]), patient);
 });

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { ApiError, type Schemas } from "../api/client";
 import { choose } from "../app/preferences";
 import { i18next } from ".";
 import { buttons, withButtons } from "./advice";
@@ -16,6 +17,12 @@ it.each([
 ] as const)("in %s, the advice of '%s' is a button where there is one", (locale, sentence, shown) => {
   choose({ locale });
   expect(withButtons(sentence)).toBe(shown);
+});
+
+it("a refusal advises the button too", () => {
+  choose({ locale: "en" });
+  const problem = { detail: 'Type "holdfast encryption unlock" with the key.' } as Schemas["Problem"];
+  expect(new ApiError(409, problem, "start").message).toBe("Use “Encryption” with the key.");
 });
 
 it("every button of an advice has its text", () => {

@@ -11,7 +11,7 @@ import { apiSnapshot, apiVm, reference } from "../testing/samples";
 import { DeleteDialog } from "./DeleteDialog";
 import { HardwareTab } from "./HardwareTab";
 import { NewVm } from "./NewVm";
-import { NotesDialog } from "./Summary";
+import { NotesDialog, Summary } from "./Summary";
 
 afterEach(() => {
   store.reset();
@@ -83,4 +83,12 @@ it.each([
   );
   expect(screen.getByText("Grow")).toBeTruthy();
   expect(screen.queryByText("Remove") !== null).toBe(isOffered);
+});
+
+it("a VM runs since the start of its guest, also if the manager has seen it only later", async () => {
+  managerAnswers({});
+  identityIs({ ...(currentIdentity() as Identity), roles: ["viewer"] });
+  const seen = apiVm("web", "host1", { since: "2026-06-15T12:00:00Z" });
+  await show(<Summary vm={adaptVm(seen)} detail={{ ...seen, since: "2024-06-15T12:00:00Z" }} />);
+  expect(screen.getByText(/^since /).textContent).toContain("2024");
 });
