@@ -6,12 +6,16 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.holdfast.agent.network.HostNetworks;
 import io.holdfast.agent.system.Program;
+import io.holdfast.agent.vm.Hypervisor;
 import io.holdfast.protocol.agent.Datastore;
 import io.holdfast.protocol.agent.DatastoreOrBuilder;
+import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -67,6 +71,28 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("..agent.libvirt", "..agent.link", "..agent.vm..", "..agent.fence", "io.grpc..")
                 .check(product);
+    }
+
+    /** The button alone misses a guest that still boots, and one that listens only to its guest agent. */
+    @Test
+    void onlyShutdownRequestsPressesAGuestsPowerButton() {
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("ShutdownRequests")
+                .should()
+                .callMethod(Hypervisor.class, "shutdown", String.class)
+                .check(product);
+    }
+
+    /** A host with a new card has no address until then. */
+    @Test
+    void replacedAdaptersGetTheirNetworksBeforeTheAgentIsMade() {
+        assertThat(product.get(AgentMain.class).getCodeUnitCallsFromSelf().stream()
+                        .filter(call -> call.getTargetOwner().isEquivalentTo(HostNetworks.class)
+                                || call.getTargetOwner().isEquivalentTo(Agent.class))
+                        .sorted(Comparator.comparingInt(JavaCall::getLineNumber))
+                        .map(JavaCall::getName))
+                .containsSubsequence("followReplacedAdapters", "<init>");
     }
 
     @Test

@@ -189,23 +189,32 @@ class IsoInstallerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0x5000 0x6000 | LABELONE system_id = "other"    | 1
-            0x5000 0x5000 | empty                           | 0
-            0x5000 0x6000 | LABELONE system_id = "holdfast" | 0
+            0x5000 0x6000 | LABELONE system_id = "other"    | data
+            0x5000 0x5000 | empty                           | unfit
+            0x5000 0x6000 | LABELONE system_id = "holdfast" | unfit
             """)
-    void aDiskOnSasIsALunIfItHasTwoPathsOrADatastore(String allWwns, String content, int exitCode) throws Exception {
+    void aDiskOnSasIsALunIfItHasTwoPathsOrADatastore(String allWwns, String content, String state) throws Exception {
+        // A file stands for the disk, so the test for a block device must pass.
         String script = """
                 . src/main/resources/io/holdfast/cli/ceph/ceph-host.sh
-                lsblk() { case $2$# in TRAN3) echo sas ;; WWN3) echo 0x5000 ;; *) printf '%s\\n' $WWNS ;; esac; }
-                is_lun "$0"
+                lib=${0%/*}
+                [() { test "$1" = -b || builtin [ "$@"; }
+                lsblk() {
+                  case $2$# in
+                    TYPE3) echo disk ;; TRAN3) echo sas ;; WWN3) echo 0x5000 ;; *) printf '%s\\n' $WWNS ;;
+                  esac
+                }
+                blockdev() { case $1 in --getro) echo 0 ;; *) echo $((99 << 30)) ;; esac; }
+                wipefs() { echo LVM2_member; }
+                disk_state "$0"
                 """;
         ProcessBuilder shell = new ProcessBuilder(
-                "sh",
+                "bash",
                 "-c",
                 script,
                 Files.writeString(folder.resolve("disk"), content).toString());
         shell.environment().put("WWNS", allWwns);
-        assertThat(shell.start().waitFor()).isEqualTo(exitCode);
+        assertThat(shell.redirectErrorStream(true).start().getInputStream()).hasContent(state + "\n");
     }
 
     @Test
