@@ -94,6 +94,21 @@ class WhatIfTest {
                 .noneMatch(vm -> vm.runsOn() || String.valueOf(vm.why()).contains("PLAYED_LEFT_ALONE"));
     }
 
+    /** With the defaults, guests outlive their storage, so no recovery begins that could give a reason. */
+    @Test
+    void guestsThatLoseTheirDatastoreOnAllHostsWaitForIt() {
+        World usual = World.withDefaults(3, 3);
+        ManagerFacts facts = new ManagerFacts("test", pair, nodes, null, null, null, Map.of());
+        List<HostId> all = List.of(World.host(1), World.host(2), World.host(3));
+
+        Prediction prediction = new WhatIf(usual.state, usual.now(), facts)
+                .play(new Outage(all, Outage.Plane.STORAGE, "", false, false));
+
+        assertThat(prediction.vms())
+                .hasSize(3)
+                .allMatch(vm -> String.valueOf(vm.why()).contains("PLAYED_AWAITS_DATASTORE, arguments=[store]"));
+    }
+
     @Test
     void maintenanceIsForeseenToWaitForAVmThatARuleTies() {
         List<VmId> guests = world.on(1);

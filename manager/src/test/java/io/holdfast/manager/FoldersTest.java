@@ -56,6 +56,18 @@ class FoldersTest extends InventoryRig {
     }
 
     @Test
+    void aRefusalForWantOfARoleNamesTheRoleAndNoAddressOfTheApi() {
+        String shop = folder("/", "shop", "'vms': 9");
+
+        for (String role : List.of("viewer", "operator@default:/shop")) {
+            RestClient.Answer refused = send(as(role), "PATCH", shop, "{'quota': {'vms': null}}");
+
+            assertThat(refused.status()).isEqualTo(403);
+            assertThat(refused.body().path("detail").asText()).contains("role").doesNotContain("PATCH", "/api/");
+        }
+    }
+
+    @Test
     void anOperatorOfAFolderWorksThereAndGainsNothingElse() {
         String shop = folder("/", "shop", "'vms': 9");
         folder("/", "bank", "");
