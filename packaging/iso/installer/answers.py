@@ -2,8 +2,8 @@
 from __future__ import annotations
 
 import base64
-import codecs
 import ipaddress
+import json
 import re
 import unicodedata
 from dataclasses import dataclass, field
@@ -155,11 +155,7 @@ class Server:
 
 def decode(content: bytes) -> str:
     """Windows' editors add a byte order mark, or write UTF-16. Only comments can have other letters than ASCII."""
-    if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return content.decode("utf-16", "replace")
-    if b"\0" in content[:2]:
-        return content.decode("utf-16-le" if content[0] else "utf-16-be", "replace")
-    return content.decode("utf-8-sig", "replace")
+    return content.decode(json.detect_encoding(content), "replace")
 
 
 def without_comment(line: str) -> str:

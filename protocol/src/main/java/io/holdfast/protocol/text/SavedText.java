@@ -1,12 +1,19 @@
 package io.holdfast.protocol.text;
 
+import com.fasterxml.jackson.core.ErrorReportConfiguration;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
+import com.fasterxml.jackson.core.io.ContentReference;
+import com.fasterxml.jackson.core.io.IOContext;
+import com.fasterxml.jackson.core.json.ByteSourceJsonBootstrapper;
+import com.fasterxml.jackson.core.util.BufferRecycler;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -32,6 +39,38 @@ public final class SavedText {
 
     private SavedText() {}
 
+    /** The file is not what {@link #read} takes. Its message is in English. */
+    public static final class Unreadable extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        /** What the file is instead. */
+        public enum Kind {
+            TOO_LARGE("has more than 4 MiB, and so is not the text that is needed here"),
+            OTHER_ENCODING("is no text in UTF-8 or UTF-16; save it as UTF-8"),
+            DER_CERTIFICATE(
+                    "looks like a certificate in DER form; convert it with: openssl x509 -inform der -in FILE -out NEW.pem"),
+            DER_KEY("looks like a key in DER form; convert it with: openssl pkey -inform der -in FILE -out NEW.pem"),
+            PKCS12("looks like a PKCS #12 file; convert it with: openssl pkcs12 -nodes -in FILE -out NEW.pem");
+
+            private final String words;
+
+            Kind(String words) {
+                this.words = words;
+            }
+        }
+
+        private final Kind kind;
+
+        private Unreadable(Path file, Kind kind) {
+            super(file + " " + kind.words);
+            this.kind = kind;
+        }
+
+        public Kind kind() {
+            return kind;
+        }
+    }
+
     /**
      * The text of a file in UTF-8 or UTF-16, without a byte order mark and with line feeds.
      *
@@ -46,7 +85,7 @@ public final class SavedText {
                 throw noText(file, bytes);
             }
             return plain(text);
-        } catch (CharacterCodingException other) {
+        } catch (CharacterCodingException | CharConversionException other) {
             throw noText(file, bytes);
         }
     }
@@ -131,35 +170,40 @@ public final class SavedText {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MOST_BYTES + 1);
             if (bytes.length > MOST_BYTES) {
-                throw new IOException(file + " has more than 4 MiB, and so is not the text that is needed here");
+                throw new Unreadable(file, Unreadable.Kind.TOO_LARGE);
             }
             return bytes;
         }
     }
 
-    /** Without a mark, UTF-16 shows by the zero in its first character. */
-    private static Charset encoding(byte[] bytes) {
-        if (bytes.length < 2) {
-            return StandardCharsets.UTF_8;
+    /**
+     * Which Unicode encoding these bytes have, with or without a byte order mark.
+     *
+     * @throws IOException when they begin as none of them does
+     */
+    public static Charset encoding(byte[] bytes) throws IOException {
+        try (IOContext context = new IOContext(
+                StreamReadConstraints.defaults(),
+                StreamWriteConstraints.defaults(),
+                ErrorReportConfiguration.defaults(),
+                new BufferRecycler(),
+                ContentReference.unknown(),
+                false)) {
+            return Charset.forName(new ByteSourceJsonBootstrapper(context, bytes, 0, bytes.length)
+                    .detectEncoding()
+                    .getJavaName());
         }
-        int first = Byte.toUnsignedInt(bytes[0]);
-        int second = Byte.toUnsignedInt(bytes[1]);
-        if ((first == 0xFF && second == 0xFE) || second == 0) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return (first == 0xFE && second == 0xFF) || first == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
     private static IOException noText(Path file, byte[] bytes) {
         Matcher der = DER.matcher(HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 8)));
-        if (der.lookingAt()) {
-            String form = switch (der.group(1)) {
-                case "30" -> "a certificate in DER form; convert it with: openssl x509 -inform der";
-                case "020103" -> "a PKCS #12 file; convert it with: openssl pkcs12 -nodes";
-                default -> "a key in DER form; convert it with: openssl pkey -inform der";
-            };
-            return new IOException(file + " looks like " + form + " -in FILE -out NEW.pem");
-        }
-        return new IOException(file + " is no text in UTF-8 or UTF-16; save it as UTF-8");
+        return new Unreadable(
+                file,
+                switch (der.lookingAt() ? der.group(1) : "") {
+                    case "" -> Unreadable.Kind.OTHER_ENCODING;
+                    case "30" -> Unreadable.Kind.DER_CERTIFICATE;
+                    case "020103" -> Unreadable.Kind.PKCS12;
+                    default -> Unreadable.Kind.DER_KEY;
+                });
     }
 }

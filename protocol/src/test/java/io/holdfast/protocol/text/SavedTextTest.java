@@ -24,7 +24,7 @@ class SavedTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
     void marksAndLineEndsMakeNoDifference(String encoding) throws IOException {
         for (String mark : List.of("", "\uFEFF")) {
             for (String end : List.of("\n", "\r\n", "\r")) {
@@ -67,7 +67,8 @@ class SavedTextTest {
     @Test
     void whatWouldBeMisreadIsRefusedByItsName() {
         assertThatThrownBy(() -> SavedText.read(saved("name=北京", "GBK"))).hasMessageContainingAll("saved", "UTF-8");
-        assertThatThrownBy(() -> SavedText.read(saved("a=b", "UTF-32LE"))).hasMessageContaining("UTF-8");
+        assertThatThrownBy(() -> SavedText.read(saved("a=b\0c", "UTF-8"))).hasMessageContaining("UTF-8");
+        assertThatThrownBy(() -> SavedText.read(saved("\0a\0\0", "UTF-8"))).hasMessageContaining("UTF-8");
         assertThatThrownBy(() -> SavedText.read(saved("x".repeat(5 << 20), "UTF-8")))
                 .hasMessageContaining("4 MiB");
         assertThatThrownBy(() -> SavedText.properties(saved("a=C:\\users", "UTF-8")))

@@ -2,7 +2,6 @@ package io.holdfast.manager.interchange.appliances;
 
 import io.holdfast.api.Api;
 import io.holdfast.protocol.disk.FileKind;
-import io.holdfast.protocol.text.SavedText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +121,7 @@ record Appliance(Parts parts, String size, Set<String> taken) {
             return ovf(ova.descriptor(), ova, ova.manifest());
         }
         boolean isText = !packed && kind == FileKind.TEXT && file.length() <= LARGEST_TEXT;
-        String text = isText ? SavedText.plain(VmwareText.of(text(name, file))) : "";
+        String text = isText ? VmwareText.legible(text(name, file)) : "";
         if (endsWith(name, ".ovf") || Ovf.isDescriptor(text)) {
             Stretch manifest = folder.file(stem(name) + (name.endsWith(".OVF") ? ".MF" : ".mf"));
             return ovf(name, folder, manifest);
@@ -151,7 +150,7 @@ record Appliance(Parts parts, String size, Set<String> taken) {
             return new Libvirt(name, text(name, file), disks).machine();
         }
         if (Proxmox.isConfiguration(text)) {
-            return Proxmox.ofConfiguration(name, text, disks);
+            return Proxmox.ofConfiguration(name, VmwareText.of(name, text(name, file)), disks);
         }
         Machine machine = Machine.undescribed(stem(name));
         machine.fromKvm = name.matches("(?is).*\\.(qcow2|raw|img)(\\.(gz|xz|bz2|zst))?");
@@ -161,7 +160,7 @@ record Appliance(Parts parts, String size, Set<String> taken) {
     }
 
     private Api.Appliance ovf(String name, Folder folder, @Nullable Stretch sums) {
-        Manifest manifest = sums == null ? Manifest.NONE : new Manifest(VmwareText.of(text(name, sums)));
+        Manifest manifest = sums == null ? Manifest.NONE : new Manifest(VmwareText.legible(text(name, sums)));
         byte[] descriptor = text(name, folder.require(name));
         manifest.require(name, descriptor);
         Disks disks = new Disks(parts, folder, manifest);

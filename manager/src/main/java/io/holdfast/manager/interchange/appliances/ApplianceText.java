@@ -17,6 +17,7 @@ enum ApplianceText implements Bundled {
     NO_DESCRIPTOR,
     LACKS_FILE,
     LONG_TEXT,
+    ENCODING,
     MANY_PARTS,
     MANY_ELEMENTS,
     DEEP_ELEMENTS,

@@ -261,7 +261,7 @@ record Disks(Parts parts, Folder folder, Manifest manifest, Set<String> used) {
     private Api.ApplianceDisk described(String name, Stretch file) {
         byte[] content = parts.bytes(file);
         manifest.require(name, content);
-        String descriptor = VmwareText.of(content);
+        String descriptor = VmwareText.of(name, content);
         if (Vmdk.hasParent(descriptor)) {
             throw ApplianceText.SNAPSHOT.refusal(name);
         }

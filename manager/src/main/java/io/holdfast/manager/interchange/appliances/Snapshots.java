@@ -94,7 +94,7 @@ record Snapshots(Parts parts, Folder folder) {
         if ((ofVhdx || FileKind.of(head) == FileKind.VHD) && Layers.asHyperV(parts, file) instanceof HyperVDisk child) {
             return child.parentName();
         }
-        Matcher hint = VMDK_PARENT.matcher(VmwareText.of(head));
+        Matcher hint = VMDK_PARENT.matcher(VmwareText.legible(head));
         return hint.find() ? hint.group(1) : "";
     }
 

@@ -41,7 +41,7 @@ final class Vmx {
     Vmx(String file, byte[] content, Disks disks) {
         this.file = file;
         this.disks = disks;
-        List<MatchResult> lines = LINE.matcher(VmwareText.of(content))
+        List<MatchResult> lines = LINE.matcher(VmwareText.of(file, content))
                 .results()
                 .limit(MOST_LINES + 1)
                 .toList();

@@ -172,6 +172,16 @@ class ApplianceTest extends CallersFolder {
         assertThat(notes(vm)).contains("tools.iso");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ".encoding = \"UTF-8\"\n", ".encoding = \"Klingon\"\n"})
+    void vmxInAnEncodingThatItDoesNotNameIsRefused(String named) throws Exception {
+        shell("qemu-img create -f vmdk -o subformat=monolithicFlat os.vmdk 1M");
+        String vmx = named + "displayName = \"账务\"\nmemSize = \"2048\"\nscsi0:0.fileName = \"os.vmdk\"\n";
+        Files.writeString(folder.resolve("a.vmx"), vmx, Charset.forName("GBK"));
+
+        refused("a.vmx", "a.vmx is no text in UTF-8");
+    }
+
     @Test
     void splitDiskNeedsItsDescriptorAndAllPieces() throws Exception {
         shell("qemu-img create -f vmdk -o subformat=twoGbMaxExtentSparse split.vmdk 3G");
