@@ -93,6 +93,23 @@ class EncryptionRoutesTest extends InventoryRig {
     }
 
     @Test
+    void eachHostDeletesTheSerialLogsOfAVmThatBecomesEncrypted() {
+        saveRecoveryKey();
+        String id = done(root, "POST", "/vms", VAULT.replace("true", "false"))
+                .path("id")
+                .asText();
+        done(root, "POST", "/vms/vault/actions/encrypt", "");
+        awaitVolumes();
+
+        agents.advance(Duration.ofMinutes(1));
+
+        await().untilAsserted(() -> assertThat(agents.findings.deletedLogs)
+                .containsExactlyInAnyOrderElementsOf(each(root, "/hosts", "id").stream()
+                        .map(host -> host + " " + id)
+                        .toList()));
+    }
+
+    @Test
     void plainVmIsEncryptedWhileOffAndANewManagerRecoversIt() {
         String recovery = saveRecoveryKey();
         refused("encrypt-runs", root, "POST", "/vms/vm1/actions/encrypt", "");

@@ -6,6 +6,7 @@ import io.holdfast.protocol.agent.CommandResult;
 import io.holdfast.protocol.agent.DiskFinding;
 import io.holdfast.protocol.agent.MarkReplaced;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What the storage of {@link TwinAgents} says of disks. */
@@ -15,6 +16,9 @@ final class TwinFindings {
 
     /** The sealed copies, by the id of their VM. */
     final Map<String, ByteString> copies = new ConcurrentHashMap<>();
+
+    /** Each is a host's id and that of a VM whose plain serial logs it has deleted. */
+    final Set<String> deletedLogs = ConcurrentHashMap.newKeySet();
 
     /** Why work on the disks of a VM that is off fails; empty: it does not. */
     volatile String diskWorkFailure = "";

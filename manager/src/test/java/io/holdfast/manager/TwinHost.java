@@ -327,6 +327,10 @@ final class TwinHost {
             message.getKeys().getKeysList().forEach(key -> keys.add(key.getId()));
             return;
         }
+        if (message.hasEncryptedVms()) {
+            message.getEncryptedVms().getVmIdsList().forEach(vm -> world.findings.deletedLogs.add(id + " " + vm));
+            return;
+        }
         if (message.hasVmCopy()) {
             world.findings.copies.put(
                     message.getVmCopy().getVmId(), message.getVmCopy().getSealed());

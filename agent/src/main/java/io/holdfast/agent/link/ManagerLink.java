@@ -7,6 +7,7 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import io.holdfast.agent.encryption.VolumeKeys;
+import io.holdfast.agent.vm.ConsoleLogs;
 import io.holdfast.protocol.agent.AgentLinkGrpc;
 import io.holdfast.protocol.agent.AgentMessage;
 import io.holdfast.protocol.agent.Carried;
@@ -304,6 +305,7 @@ public final class ManagerLink implements Runnable {
                             .getKeysList()
                             .forEach(key ->
                                     VolumeKeys.add(key.getId(), key.getSecret().toByteArray()));
+                case ENCRYPTED_VMS -> ConsoleLogs.forgetPlain(message.getEncryptedVms().getVmIdsList());
                 case VM_COPY -> receiver.keep(message.getVmCopy());
                 case CERTIFICATE -> certificate.renew(message.getCertificate()).ifPresent(ManagerLink.this::certified);
                 case AUTHORITIES ->

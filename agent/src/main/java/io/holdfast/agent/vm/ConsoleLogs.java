@@ -8,6 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +31,7 @@ public final class ConsoleLogs {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleLogs.class);
     private static final String ENDING = "-console.log";
+    private static final Pattern OF_UUID = Pattern.compile("(.{36})" + Pattern.quote(ENDING));
 
     /** QEMU's own, where its profile of AppArmor allows it. */
     private static final Path SOCKETS = Path.of("/var/lib/libvirt/qemu");
@@ -42,12 +48,31 @@ public final class ConsoleLogs {
 
     /** Before an encrypted guest starts. Also deletes what it has said here while it was plain. */
     static void prepareMemory(LocalRun run) throws IOException {
-        if (Files.isSameFile(Files.createDirectories(MEMORY), Files.createDirectories(DIRECTORY))) {
+        deletePlain(Files.createDirectories(DIRECTORY), Files.createDirectories(MEMORY), Set.of(run.uuid()));
+    }
+
+    /** Deletes what these encrypted VMs have said here while they were plain. */
+    public static void forgetPlain(List<String> vmIds) {
+        Set<String> uuids = vmIds.stream()
+                .map(DomainXml::uuid)
+                .collect(Collectors.toSet());
+        try {
+            deletePlain(Files.createDirectories(DIRECTORY), Files.createDirectories(MEMORY), uuids);
+        } catch (IOException e) {
+            LOG.warn("the serial logs of encrypted VMs can't be deleted: {}", e.getMessage());
+        }
+    }
+
+    static void deletePlain(Path disk, Path memory, Set<String> uuids) throws IOException {
+        if (Files.isSameFile(disk, memory)) {
             return;
         }
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(DIRECTORY, "*" + run.uuid() + ENDING + "*")) {
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(disk)) {
             for (Path log : logs) {
-                Files.deleteIfExists(log);
+                Matcher name = OF_UUID.matcher(log.getFileName().toString());
+                if (name.find() && uuids.contains(name.group(1))) {
+                    Files.deleteIfExists(log);
+                }
             }
         }
     }

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,19 @@ class DomainXmlTest {
         ConsoleLogs.bound(log);
         assertThat(log).hasSize(0);
         assertThat(folder.resolve("vm1-console.log.1")).hasSize(ConsoleLogs.LARGEST_BYTES + 1);
+    }
+
+    @Test
+    void onlyThePlainConsoleLogsOfAnEncryptedVmAreDeleted(@TempDir Path disk, @TempDir Path memory) throws Exception {
+        String vault = DomainXml.uuid("vault");
+        String other = "web-" + DomainXml.uuid("web") + "-console.log";
+        for (String name : List.of("old-" + vault + "-console.log", "vault-" + vault + "-console.log.1.gz", other)) {
+            Files.writeString(disk.resolve(name), "login:");
+        }
+
+        ConsoleLogs.deletePlain(disk, memory, Set.of(vault));
+
+        assertThat(disk.toFile().list()).containsExactly(other);
     }
 
     @Test

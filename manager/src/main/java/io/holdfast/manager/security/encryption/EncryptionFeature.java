@@ -48,6 +48,7 @@ public final class EncryptionFeature {
     public static void add(Frame frame, LockedKeys locked, Consumer<AccessRecord> offer) {
         EncryptionFeature feature = new EncryptionFeature(frame, locked, offer);
         feature.watch.start();
+        PlainConsoleLogs.start(frame);
         frame.serve(feature.routes());
     }
 
