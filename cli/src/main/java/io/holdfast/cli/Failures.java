@@ -6,10 +6,17 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.client.Problem;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.hosts.EnrolmentDelivery;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.output.Words;
 import java.io.PrintStream;
-import picocli.CommandLine;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -26,35 +33,49 @@ final class Failures {
     }
 
     int wrongUsage(ParameterException wrong, String[] arguments) {
-        CommandLine command = wrong.getCommandLine();
-        err.line("holdfast: " + UsageAdvice.message(wrong));
-        if (UsageAdvice.synonym(wrong).orElse(null) instanceof String meant) {
-            err.line("Did you mean: " + meant + "?");
-        } else if (UsageAdvice.misleads(wrong)
-                || !CommandLine.UnmatchedArgumentException.printSuggestions(wrong, err.out())) {
-            err.line("See: " + command.getCommandSpec().qualifiedName() + " --help");
-        }
+        Words words = typedLanguage(List.of(arguments)).map(Words::new).orElseGet(root::words);
+        err.line("holdfast: " + UsageAdvice.message(wrong, words));
+        err.line(UsageAdvice.advice(wrong, words));
         return ExitCode.USAGE;
+    }
+
+    /** The parser stops at the first mistake, which may stand before --language. */
+    private static Optional<String> typedLanguage(List<String> arguments) {
+        return Stream.of("en", "zh")
+                .filter(language -> arguments.contains("--language=" + language)
+                        || Collections.indexOfSubList(arguments, List.of("--language", language)) >= 0)
+                .findFirst();
     }
 
     int failed(Exception failure) {
         if (failure instanceof ParameterException wrong) {
             return wrongUsage(wrong, new String[0]);
         }
+        Words words = root.words();
         if (failure instanceof ApiException refused) {
-            tell(refused.problem());
+            tell(refused.problem(words), words);
             return refused.exitCode();
         }
-        err.line("holdfast: " + (failure.getMessage() == null ? failure.toString() : failure.getMessage()));
+        err.line("holdfast: " + reason(failure).in(words));
         return ExitCode.FAILED;
     }
 
-    private void tell(Problem problem) {
+    /** The message of these exceptions of the file system is only the path. */
+    private static Sentence reason(Exception failure) {
+        return switch (failure) {
+            case NoSuchFileException missing -> Sentence.of("file.notFound", String.valueOf(missing.getMessage()));
+            case AccessDeniedException closed -> Sentence.of("file.denied", String.valueOf(closed.getMessage()));
+            case NotDirectoryException file -> Sentence.of("file.notFolder", String.valueOf(file.getMessage()));
+            default -> Sentence.reason(failure);
+        };
+    }
+
+    private void tell(Problem problem, Words words) {
         if (root.json()) {
             err.line(problem.document().toString());
             return;
         }
-        Words words = new Words(root.language());
+
         err.line("holdfast: " + problem.title());
         line(problem.detail());
         if (!problem.field().isEmpty()) {

@@ -3,6 +3,7 @@ package io.holdfast.cli;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.manual.ManualText;
+import io.holdfast.cli.output.Failure;
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.output.Words;
 import java.io.IOException;
@@ -53,11 +54,11 @@ final class HelpCommand implements Callable<Integer> {
             return code;
         }
         if (manual.isMissing()) {
-            throw root.wrong(words.of("help.missing", Path.of(folder, "docs")));
+            throw root.wrong("help.missing", Path.of(folder, "docs"));
         }
         List<String> lines = topic.isEmpty() ? manual.list() : manual.about(asked);
         if (lines.isEmpty()) {
-            throw root.wrong(words.of("help.nothing", asked));
+            throw root.wrong("help.nothing", asked);
         }
         show(lines);
         return ExitCode.OK;
@@ -80,7 +81,7 @@ final class HelpCommand implements Callable<Integer> {
                     return;
                 }
             } catch (IOException e) {
-                throw new UncheckedIOException("the pager can't be started", e);
+                throw new UncheckedIOException(new Failure(e, "help.noPager"));
             } catch (InterruptedException stop) {
                 Thread.currentThread().interrupt();
                 return;

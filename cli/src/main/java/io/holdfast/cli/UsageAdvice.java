@@ -1,5 +1,9 @@
 package io.holdfast.cli;
 
+import io.holdfast.cli.output.Sentence;
+import io.holdfast.cli.output.Words;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,15 +37,23 @@ final class UsageAdvice {
 
     private UsageAdvice() {}
 
-    static String message(ParameterException wrong) {
-        return String.valueOf(wrong.getMessage())
-                .replaceFirst("' is not (an int|a long)$", "' is not a whole number")
+    static String message(ParameterException wrong, Words words) {
+        return new ParserWords(words).translated(plain(wrong, words));
+    }
+
+    private static String plain(ParameterException wrong, Words words) {
+        String message = String.valueOf(wrong.getMessage());
+        if (wrong.getCause() instanceof Sentence.Carrier converter) {
+            return message.replaceFirst("(?s)(?<=: )cannot convert .*", "")
+                    + converter.sentence().in(words);
+        }
+        return message.replaceFirst("' is not (an int|a long)$", "' is not a whole number")
                 .replaceFirst("' is not a double$", "' is not a number")
                 .replaceFirst("' is not a boolean$", "' is neither true nor false");
     }
 
     /** The command that does what an unknown one says. */
-    static Optional<String> synonym(ParameterException wrong) {
+    private static Optional<String> synonym(ParameterException wrong) {
         CommandLine group = wrong.getCommandLine();
         return SYNONYMS.getOrDefault(unknownWord(wrong), List.of()).stream()
                 .filter(ours -> group.getSubcommands().containsKey(ours.split(" ", 2)[0]))
@@ -49,8 +61,19 @@ final class UsageAdvice {
                 .map(ours -> group.getCommandSpec().qualifiedName() + " " + ours);
     }
 
+    /** What to type instead, or where to read. */
+    static String advice(ParameterException wrong, Words words) {
+        if (synonym(wrong).orElse(null) instanceof String meant) {
+            return words.of("usage.meant", meant);
+        }
+        StringWriter guesses = new StringWriter();
+        return !misleads(wrong) && UnmatchedArgumentException.printSuggestions(wrong, new PrintWriter(guesses))
+                ? new ParserWords(words).translated(guesses.toString().strip())
+                : words.of("usage.see", wrong.getCommandLine().getCommandSpec().qualifiedName());
+    }
+
     /** Whether the parser's own guesses would lead to harm. */
-    static boolean misleads(ParameterException wrong) {
+    private static boolean misleads(ParameterException wrong) {
         return wrong instanceof UnmatchedArgumentException unknown
                 && unknown.getSuggestions().stream()
                         .anyMatch(guess -> HARMFUL.contains(guess)

@@ -29,8 +29,7 @@ public final class AccountCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do with accounts: list, add, link, set, unlock, reset-second-factor, remove or idle-limit");
+        throw root.wrong("account.whatToDo");
     }
 
     @Command(name = "list", description = "All accounts")
@@ -137,7 +136,7 @@ public final class AccountCommands implements Runnable {
         Api.UpdateAccountRequest body =
                 new Api.UpdateAccountRequest().roles(roles).enabled(enabled);
         if (body.json().isEmpty()) {
-            throw root.wrong("say what to change: --role or --enabled");
+            throw root.wrong("account.whatToChange");
         }
         return change(name, body);
     }

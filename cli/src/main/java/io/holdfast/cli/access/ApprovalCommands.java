@@ -31,7 +31,7 @@ public final class ApprovalCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with waiting requests: approval list|approve|reject");
+        throw root.wrong("approval.whatToDo");
     }
 
     @Command(name = "list", description = "Who asks for what")

@@ -33,7 +33,7 @@ public final class AuditCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with the audit: list, verify, export or settings");
+        throw root.wrong("audit.whatToDo");
     }
 
     @Command(name = "list", description = "The newest entries")

@@ -22,7 +22,7 @@ public final class CertificateCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with the certificate: show, install, remove, authority or change-authority");
+        throw root.wrong("certificate.whatToDo");
     }
 
     @Command(name = "show", description = "The present one")

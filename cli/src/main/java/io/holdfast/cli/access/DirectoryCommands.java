@@ -29,7 +29,7 @@ public final class DirectoryCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with the directory: show, set, find or remove");
+        throw root.wrong("directory.whatToDo");
     }
 
     @Command(name = "show", description = "Which directory is asked, and which of its groups have roles")
@@ -140,8 +140,7 @@ public final class DirectoryCommands implements Runnable {
         for (String one : roles) {
             int sign = one.indexOf('=');
             if (sign < 1) {
-                throw root.wrong(
-                        "--role " + one + " is not of the form ROLE=GROUP, such as operator=cn=ops,dc=example");
+                throw root.wrong("directory.roleForm", one);
             }
             list.add(new Api.GroupRole().role(one.substring(0, sign)).group(one.substring(sign + 1)));
         }

@@ -37,8 +37,7 @@ public final class EncryptionCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do: show, create-recovery-key, confirm-recovery-key, unlock, rotate, set-key-server or remove-key-server");
+        throw root.wrong("encryption.whatToDo");
     }
 
     @Command(name = "show", description = "Whether VMs can be encrypted, and what protects their keys")
@@ -130,9 +129,10 @@ public final class EncryptionCommands implements Runnable {
     }
 
     JsonNode recoveryKey(Session session, @Nullable Path file) throws IOException {
-        String key = file == null ? LoginCommand.ask(session.words().of("encryption.ask"), true) : root.text(file);
+        String key =
+                file == null ? LoginCommand.ask(root, session.words().of("encryption.ask"), true) : root.text(file);
         if (key.isBlank()) {
-            throw root.wrong("the recovery key is empty; type it, or name its file with --file");
+            throw root.wrong("encryption.emptyKey");
         }
         return new Api.TypedRecoveryKey().recoveryKey(key.strip()).json();
     }

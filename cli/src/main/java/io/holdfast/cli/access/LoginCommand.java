@@ -11,6 +11,7 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -42,7 +43,7 @@ public final class LoginCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Words words = new Words(root.language());
-        String key = token ? ask(words.of("login.token"), true) : signIn(words);
+        String key = token ? ask(root, words.of("login.token"), true) : signIn(words);
         try (ApiClient api = new ApiClient(root.address(), words.language(), key)) {
             Api.Session session = api.read("/session", Api.Session::new);
             root.credentials().keep(root.address(), key);
@@ -57,8 +58,8 @@ public final class LoginCommand implements Callable<Integer> {
     }
 
     private String signIn(Words words) throws IOException {
-        String account = name == null ? ask(words.of("login.name"), false) : name;
-        String password = ask(words.of("login.password", account), true);
+        String account = name == null ? ask(root, words.of("login.name"), false) : name;
+        String password = ask(root, words.of("login.password", account), true);
         try (ApiClient api = new ApiClient(root.address(), words.language(), "")) {
             try {
                 return api.signIn(account, password, "");
@@ -66,22 +67,31 @@ public final class LoginCommand implements Callable<Integer> {
                 if (!refused.problem().code().equals("code-needed")) {
                     throw refused;
                 }
-                return api.signIn(account, password, ask(words.of("login.code"), false));
+                return api.signIn(account, password, ask(root, words.of("login.code"), false));
             }
         }
     }
 
     /** On a terminal, what is secret isn't shown; else lines are read, so that scripts can sign in. */
-    public static String ask(String question, boolean secret) throws IOException {
+    public static String ask(Holdfast root, String question, boolean secret) throws IOException {
         Console console = System.console();
         if (console != null && console.isTerminal()) {
-            return secret
+            String typed = secret
                     ? new String(Objects.requireNonNullElse(console.readPassword("%s ", question), new char[0]))
                     : Objects.requireNonNullElse(console.readLine("%s ", question), "");
+            // The console has no strict decoder: it puts this character for what it can't read.
+            if (typed.contains("\uFFFD")) {
+                throw root.wrong("input.terminalEncoding");
+            }
+            return typed;
         }
-        return SavedText.plain(Objects.requireNonNullElse(LINES.get().readLine(), ""));
+        try {
+            return SavedText.plain(Objects.requireNonNullElse(LINES.get().readLine(), ""));
+        } catch (CharacterCodingException other) {
+            throw root.wrong("input.notUtf8");
+        }
     }
 
-    private static final ThreadLocal<BufferedReader> LINES =
-            ThreadLocal.withInitial(() -> new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+    private static final ThreadLocal<BufferedReader> LINES = ThreadLocal.withInitial(
+            () -> new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8.newDecoder())));
 }

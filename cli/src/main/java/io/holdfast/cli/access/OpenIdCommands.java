@@ -24,7 +24,7 @@ public final class OpenIdCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with the OpenID provider: show, set or remove");
+        throw root.wrong("openid.whatToDo");
     }
 
     @Command(name = "show", description = "Which provider is asked, and which of its groups have roles")

@@ -23,7 +23,7 @@ public final class TokenCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with tokens: list, add or remove");
+        throw root.wrong("token.whatToDo");
     }
 
     @Command(name = "list", description = "All tokens")

@@ -31,7 +31,7 @@ public final class BackupCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with backups: key, schedule, create, list or restore");
+        throw root.wrong("backup.whatToDo");
     }
 
     private interface Work {
@@ -69,10 +69,10 @@ public final class BackupCommands implements Runnable {
             });
         }
         if (folder.toString().isEmpty()) {
-            throw root.wrong("name the folder for the backups, for example: backup schedule /mnt/backup");
+            throw root.wrong("backup.whichFolder");
         }
         if (keep < 1 || keep > BackupPlan.MOST) {
-            throw root.wrong("--keep is " + keep + ", but must be 1 to " + BackupPlan.MOST);
+            throw root.wrong("backup.keepRange", keep, BackupPlan.MOST);
         }
         return here((session, backups) -> {
             boolean newKey = backups.key().isEmpty();

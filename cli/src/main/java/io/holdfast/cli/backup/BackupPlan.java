@@ -1,5 +1,6 @@
 package io.holdfast.cli.backup;
 
+import io.holdfast.cli.output.Failure;
 import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -24,7 +25,7 @@ public record BackupPlan(Path folder, int keep) {
                     Path.of(properties.getProperty("folder", "")),
                     Integer.parseInt(properties.getProperty("keep", "14")));
         } catch (NumberFormatException wrong) {
-            throw new IOException(file + ": keep is no number", wrong);
+            throw new Failure(wrong, "backup.keepNoNumber", file);
         }
     }
 

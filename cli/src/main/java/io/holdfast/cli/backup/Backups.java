@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.setup.Server;
 import io.holdfast.protocol.text.SavedText;
 import java.io.IOException;
@@ -185,7 +186,7 @@ public final class Backups {
             Path again = work.resolve("again.tar");
             gpg(server.file(KEY), "--decrypt", "-o", again, unfinished);
             if (Files.mismatch(plain, again) != -1) {
-                throw new BackupFailure("backup.failed", unfinished + " reads differently");
+                throw new BackupFailure("backup.failed", Sentence.of("backup.readsDifferently", unfinished));
             }
             must(List.of("sync", unfinished.toString()), "backup.failed");
             rank(target, plan.folder());

@@ -131,20 +131,20 @@ public final class CephCreate {
 
     private void checkOptions(Holdfast root) {
         if (!tiebreaker.isEmpty() && !tiebreaker.matches(ADDRESS)) {
-            throw root.wrong("--tiebreaker is '" + tiebreaker + "', but must be an IPv4 address");
+            throw root.wrong("ceph.tiebreakerForm", tiebreaker);
         }
         if (!kind.equals("ceph")) {
-            throw root.wrong("only the kind 'ceph' can be built; other storage is added with: datastore add");
+            throw root.wrong("ceph.onlyKind");
         }
         if (!name.matches(CephCluster.NAME)) {
-            throw root.wrong("the name is '" + name + "', but must consist of ASCII letters, digits and - _ .");
+            throw root.wrong("ceph.nameForm", name);
         }
         witness.checkOption(root);
         if (Set.copyOf(disks.hosts).size() == 2 && witness.address.isEmpty()) {
-            throw root.wrong("two hosts need --witness; or name one host, or three different hosts, in --hosts");
+            throw root.wrong("ceph.hostCount");
         }
         if (!network.isEmpty() && !network.matches(ADDRESS + "/([89]|[12][0-9])")) {
-            throw root.wrong("--network is '" + network + "', but must be an IPv4 network such as 10.0.2.0/24");
+            throw root.wrong("ceph.networkForm", network);
         }
     }
 

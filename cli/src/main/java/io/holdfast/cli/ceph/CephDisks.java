@@ -27,24 +27,22 @@ final class CephDisks {
     /** The manager's view of each named host. */
     List<Api.Host> views(Holdfast root, Session session) {
         if (hosts.isEmpty() || disks.isEmpty()) {
-            throw root.wrong("name the hosts with --hosts, and their disks with --disk");
+            throw root.wrong("ceph.whichHosts");
         }
         for (String disk : disks) {
             if (!disk.matches("([^/]+:)?/dev/[!-~]+")
                     || !(disk.startsWith("/") || hosts.contains(disk.substring(0, disk.indexOf(":/"))))) {
-                throw root.wrong(
-                        "--disk is '" + disk + "', but must be /dev/NAME, or HOST:/dev/NAME with one of --hosts");
+                throw root.wrong("ceph.hostDiskForm", disk);
             }
         }
         List<Api.Host> views = new ArrayList<>();
         for (String host : hosts.stream().distinct().toList()) {
             Api.Host view = session.api().read(ApiClient.path("hosts", host), Api.Host::new);
             if (!host.matches(CephCluster.NAME) || host.equals("default") || !host.equals(view.name())) {
-                throw root.wrong(
-                        "Ceph can't call a host '" + host + "'; it needs a name of ASCII letters, digits and - _ .");
+                throw root.wrong("ceph.hostNameForm", host);
             }
             if (of(host).isEmpty()) {
-                throw root.wrong("no --disk is named for " + host);
+                throw root.wrong("ceph.hostWithoutDisk", host);
             }
             views.add(view);
         }

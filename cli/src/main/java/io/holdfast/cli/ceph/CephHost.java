@@ -1,6 +1,7 @@
 package io.holdfast.cli.ceph;
 
 import io.holdfast.cli.client.RootShell;
+import io.holdfast.cli.output.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,7 @@ record CephHost(
     String ask(String topic, String function, String... arguments) throws IOException {
         String answer = call(function, arguments).get(topic);
         if (answer == null) {
-            throw new IOException(name + " gave no answer to " + function);
+            throw new Failure("ceph.noAnswer", name, function);
         }
         return answer;
     }
@@ -66,8 +67,10 @@ record CephHost(
                     .filter(line -> line.startsWith("= "))
                     .map(line -> (line + " ").split(" ", 3))
                     .forEach(words -> answers.put(words[1], words[2].strip()));
+        } catch (Failure e) {
+            throw new Failure(e, "about", name, e.sentence());
         } catch (IOException e) {
-            throw new IOException(name + ": " + String.valueOf(e.getMessage()).replaceAll("(?m)^= .*", ""), e);
+            throw new Failure(e, "about", name, String.valueOf(e.getMessage()).replaceAll("(?m)^= .*", ""));
         }
         return answers;
     }

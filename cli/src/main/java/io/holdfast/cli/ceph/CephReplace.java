@@ -33,7 +33,7 @@ public final class CephReplace {
 
     public int run(Holdfast root) throws IOException {
         if (!disk.matches("/dev/[!-~]+")) {
-            throw root.wrong("--disk is '" + disk + "', but must be /dev/NAME");
+            throw root.wrong("ceph.diskForm", disk);
         }
         Session session = root.session();
         CephPlan plan = new CephPlan(session);

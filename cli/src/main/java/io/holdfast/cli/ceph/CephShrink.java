@@ -44,7 +44,7 @@ public final class CephShrink {
         Session session = root.session();
         CephPlan plan = new CephPlan(session);
         if (osd.isEmpty() == host.isEmpty()) {
-            throw root.wrong("say what to take out: either --osd or --host");
+            throw root.wrong("ceph.whatToTakeOut");
         }
         Api.Datastore datastore = session.api().read(ApiClient.path("datastores", name), Api.Datastore::new);
         CephCluster ceph = new CephCluster(session, root::environment, plan, datastore.name());

@@ -43,7 +43,7 @@ final class CephWitness {
 
     void checkOption(Holdfast root) {
         if (!address.isEmpty() && !address.matches(CephCreate.ADDRESS)) {
-            throw root.wrong("--witness is '" + address + "', but must be an IPv4 address");
+            throw root.wrong("witness.addressForm", address);
         }
     }
 

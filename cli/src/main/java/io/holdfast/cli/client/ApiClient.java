@@ -2,6 +2,7 @@ package io.holdfast.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.api.Api;
+import io.holdfast.cli.output.Words;
 import io.holdfast.protocol.disk.SparseCoding;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -236,7 +237,7 @@ public final class ApiClient implements AutoCloseable {
             return warned(open(path, headers, SparseCoding.encode(content), HttpFraming.UNKNOWN_LENGTH)
                     .text());
         } catch (IOException lost) {
-            throw ApiException.unreachable(server, lost);
+            throw ApiException.unreachable(server, lost, new Words(language));
         }
     }
 
@@ -279,9 +280,9 @@ public final class ApiClient implements AutoCloseable {
             if (content == null && standsBy(answer.status(), body)) {
                 return open(path, more, null, 0);
             }
-            throw ApiException.refused(Problem.of(answer.status(), body));
+            throw ApiException.refused(Problem.of(answer.status(), body, language));
         } catch (IOException lost) {
-            throw ApiException.unreachable(server, lost);
+            throw ApiException.unreachable(server, lost, new Words(language));
         }
     }
 
@@ -309,7 +310,7 @@ public final class ApiClient implements AutoCloseable {
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
             ServerSentEvents.read(reader.lines().iterator(), goOn, handler);
         } catch (IOException | UncheckedIOException lost) {
-            throw ApiException.unreachable(server, lost);
+            throw ApiException.unreachable(server, lost, new Words(language));
         }
     }
 
@@ -331,10 +332,10 @@ public final class ApiClient implements AutoCloseable {
                             listener)
                     .get();
         } catch (ExecutionException lost) {
-            throw ApiException.unreachable(server, new IOException(lost.getCause()));
+            throw ApiException.unreachable(server, new IOException(lost.getCause()), new Words(language));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw ApiException.unreachable(server, interrupted);
+            throw ApiException.unreachable(server, interrupted, new Words(language));
         }
     }
 
@@ -392,17 +393,17 @@ public final class ApiClient implements AutoCloseable {
                 return sent(method, path, body, more);
             }
             if (answer.status() >= FIRST_ERROR_STATUS) {
-                throw ApiException.refused(Problem.of(answer.status(), answer.body()));
+                throw ApiException.refused(Problem.of(answer.status(), answer.body(), language));
             }
             if (answer.status() >= FIRST_REDIRECT_STATUS) {
                 throw ApiException.elsewhere(
-                        server, answer.header().apply("Location").orElse(""));
+                        server, answer.header().apply("Location").orElse(""), new Words(language));
             }
             return answer;
         } catch (IOException unreachable) {
             throw method.equals("GET")
-                    ? ApiException.unreachable(server, unreachable)
-                    : ApiException.changeUnanswered(server, unreachable);
+                    ? ApiException.unreachable(server, unreachable, new Words(language))
+                    : ApiException.changeUnanswered(server, unreachable, new Words(language));
         }
     }
 

@@ -1,8 +1,12 @@
 package io.holdfast.cli.client;
 
+import io.holdfast.cli.output.Sentence;
+import io.holdfast.cli.output.Words;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The server could not be reached, or it answered with a problem. */
 public final class ApiException extends RuntimeException {
@@ -12,6 +16,7 @@ public final class ApiException extends RuntimeException {
 
     private final transient Problem problem;
     private final int exitCode;
+    private transient @Nullable Function<Words, Problem> wording;
 
     private ApiException(Problem problem, int exitCode, String message) {
         super(message);
@@ -23,37 +28,45 @@ public final class ApiException extends RuntimeException {
         return new ApiException(problem, ExitCode.ofHttpStatus(problem.status()), problem.title());
     }
 
+    /** A refusal of this program, made where the language of who has asked is not known. */
+    public static ApiException refused(Function<Words, Problem> wording) {
+        ApiException refused = refused(wording.apply(new Words("en")));
+        refused.wording = wording;
+        return refused;
+    }
+
     /** Followed by nobody: what was asked has gone over the network plainly, and is not to go there again and again. */
-    static ApiException elsewhere(URI server, String location) {
+    static ApiException elsewhere(URI server, String location, Words words) {
         String address = location.replaceFirst("/api/v1/.*", "");
         Problem problem = new Problem(
                 0,
-                "the manager at " + server + " wants to be asked over HTTPS",
+                words.of("server.wantsHttps", server),
                 "",
                 "",
-                "Use --server " + address + ", or set HOLDFAST_SERVER to it.",
+                words.of("server.wantsHttpsRemedy", address),
                 "https-wanted");
         return new ApiException(problem, ExitCode.REFUSED, problem.title());
     }
 
-    static ApiException unreachable(URI server, Exception cause) {
-        return unreachable(server, cause, "");
+    static ApiException unreachable(URI server, Exception cause, Words words) {
+        return unreachable(server, cause, false, words);
     }
 
     /** The same for a request that changes something. Only a refused connection shows that it has not arrived. */
-    static ApiException changeUnanswered(URI server, IOException cause) {
-        String doubt = " The request may have been accepted: see \"holdfast task list\" before you repeat it.";
-        return unreachable(server, cause, cause instanceof ConnectException ? "" : doubt);
+    static ApiException changeUnanswered(URI server, IOException cause, Words words) {
+        return unreachable(server, cause, !(cause instanceof ConnectException), words);
     }
 
-    private static ApiException unreachable(URI server, Exception cause, String more) {
-        String reason = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    private static ApiException unreachable(URI server, Exception cause, boolean inDoubt, Words words) {
+        String reason = cause.getMessage() == null
+                ? cause.getClass().getSimpleName()
+                : Sentence.reason(cause).in(words);
         Problem problem = new Problem(
                 0,
-                "no manager answers at " + server,
-                "The connection failed: " + reason + "." + more,
+                words.of("server.silent", server),
+                inDoubt ? words.of("server.changeInDoubt", reason) : words.of("server.connectionFailed", reason),
                 "",
-                "Check that the manager runs there, or name another address with --server URL or HOLDFAST_SERVER.",
+                words.of("server.silentRemedy"),
                 "unreachable");
         ApiException exception = new ApiException(problem, ExitCode.UNREACHABLE, problem.title());
         exception.initCause(cause);
@@ -68,6 +81,11 @@ public final class ApiException extends RuntimeException {
     /** What went wrong, for people and programs. */
     public Problem problem() {
         return problem;
+    }
+
+    /** The same in this language, unless a server has worded it. */
+    public Problem problem(Words words) {
+        return wording == null ? problem : wording.apply(words);
     }
 
     /** One of {@link ExitCode}. */

@@ -1,5 +1,6 @@
 package io.holdfast.cli.client;
 
+import io.holdfast.cli.output.Failure;
 import io.holdfast.protocol.disk.SparseCoding;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -133,7 +134,7 @@ final class HttpFraming {
         try {
             return answer(new BufferedInputStream(from));
         } catch (IllegalArgumentException | IndexOutOfBoundsException garbled) {
-            throw new IOException("the answer is not HTTP", garbled);
+            throw new Failure(garbled, "server.notHttp");
         }
     }
 

@@ -8,6 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
+import io.holdfast.cli.output.Failure;
+import io.holdfast.cli.output.Malformed;
+import io.holdfast.cli.output.Sentence;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigInteger;
@@ -32,9 +35,9 @@ public final class Json {
             if (reader.peek() == JsonToken.END_DOCUMENT) {
                 return node;
             }
-            throw new IllegalArgumentException("the server's answer is more than one JSON value");
+            throw new Malformed("server.severalValues");
         } catch (IOException wrong) {
-            throw new IllegalArgumentException("the server's answer is no JSON: " + wrong.getMessage(), wrong);
+            throw new Malformed(wrong, "server.notJson", Sentence.reason(wrong));
         }
     }
 
@@ -70,7 +73,7 @@ public final class Json {
                 reader.nextNull();
                 yield JsonNodeFactory.instance.nullNode();
             }
-            case NAME, END_ARRAY, END_OBJECT, END_DOCUMENT -> throw new IOException("it breaks off");
+            case NAME, END_ARRAY, END_OBJECT, END_DOCUMENT -> throw new Failure("server.breaksOff");
         };
     }
 

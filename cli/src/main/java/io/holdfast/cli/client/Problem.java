@@ -1,6 +1,7 @@
 package io.holdfast.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.holdfast.cli.output.Words;
 
 /**
  * Why the server did not do what was asked (RFC 9457, {@code application/problem+json}).
@@ -15,12 +16,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 public record Problem(int status, String title, String detail, String field, String remedy, String code) {
 
     /** Reads the answer's body; a body that is no problem document (a proxy's page, say) gives the status alone. */
-    public static Problem of(int status, String body) {
+    public static Problem of(int status, String body, String language) {
         JsonNode node = Json.parseOrMissing(body);
         String title = Json.string(node, "title");
         return new Problem(
                 status,
-                title.isEmpty() ? "the server answered with HTTP status " + status : title,
+                title.isEmpty() ? new Words(language).of("server.status", status) : title,
                 Json.string(node, "detail"),
                 Json.string(node, "field"),
                 Json.string(node, "remedy"),

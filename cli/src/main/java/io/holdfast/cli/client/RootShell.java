@@ -1,5 +1,6 @@
 package io.holdfast.cli.client;
 
+import io.holdfast.cli.output.Failure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -85,7 +86,7 @@ public final class RootShell {
         try {
             int code = process.waitFor();
             if (code != 0) {
-                throw new IOException(said.isEmpty() ? command.getFirst() + " ended with exit code " + code : said);
+                throw said.isEmpty() ? new Failure("shell.exitCode", command.getFirst(), code) : new IOException(said);
             }
             return said;
         } catch (InterruptedException stop) {

@@ -1,5 +1,7 @@
 package io.holdfast.cli.client;
 
+import io.holdfast.cli.output.Failure;
+import io.holdfast.cli.output.Sentence;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -51,7 +53,7 @@ final class Trust {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException unusable) {
-            throw new IOException("the authorities of this machine can't be used: " + unusable.getMessage(), unusable);
+            throw new Failure(unusable, "server.noAuthorities", Sentence.reason(unusable));
         }
     }
 

@@ -33,8 +33,7 @@ public final class ClusterCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do with clusters: list, show, add, set, retire, remove, cpu, raise-cpu, shutdown, start, release-brake or adopt");
+        throw root.wrong("cluster.whatToDo");
     }
 
     @Command(name = "list", description = "All clusters")
@@ -92,7 +91,7 @@ public final class ClusterCommands implements Runnable {
             body.setAll(settings.given());
         }
         if (body.json().isEmpty()) {
-            throw root.wrong("say what to change; cluster set --help lists the settings");
+            throw root.wrong("cluster.whatToChange");
         }
         Session session = root.session();
         return session.done(

@@ -7,7 +7,6 @@ import io.holdfast.cli.output.Bytes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The memory that the hosts of a cluster keep for themselves. */
 class HostMemoryOptions {
@@ -43,11 +42,7 @@ class HostMemoryOptions {
     static final class Size implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            try {
-                return text.equals("0") ? 0 : Bytes.parse(text);
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(wrong.getMessage());
-            }
+            return text.equals("0") ? 0 : Bytes.parse(text);
         }
     }
 

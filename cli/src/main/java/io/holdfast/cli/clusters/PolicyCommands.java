@@ -34,7 +34,7 @@ public final class PolicyCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with the policy: show, set, preview or reset");
+        throw root.wrong("policy.whatToDo");
     }
 
     @Command(name = "show", description = "The eight rows, what each may be, and who set it")
@@ -96,7 +96,7 @@ public final class PolicyCommands implements Runnable {
 
     private String path(ClusterChoice cluster, @Nullable String vm) {
         if (cluster.isGiven() && vm != null) {
-            throw root.wrong("--cluster and --vm: say one of them, a VM belongs to one cluster");
+            throw root.wrong("policy.clusterOrVm");
         }
         return vm != null
                 ? ApiClient.path("vms", vm, "policy")
@@ -112,12 +112,12 @@ public final class PolicyCommands implements Runnable {
         for (String row : rows) {
             int equals = row.indexOf('=');
             if (equals < 1 || equals == row.length() - 1) {
-                throw root.wrong("'" + row + "' is no ROW=ACTION, such as ok-ok-fault=migrate-or-restart");
+                throw root.wrong("policy.rowForm", row);
             }
             String name = row.substring(0, equals);
             String action = row.substring(equals + 1);
             if (actions.containsKey(name)) {
-                throw root.wrong("row " + name + " is named twice");
+                throw root.wrong("policy.rowTwice", name);
             }
             actions.put(name, action.equals("default") ? null : action);
         }

@@ -33,7 +33,7 @@ public final class RuleCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with rules: list, show, apart, together, hosts, sites, depends or remove");
+        throw root.wrong("rule.whatToDo");
     }
 
     @Command(name = "list", description = "All rules of a cluster")
@@ -175,8 +175,7 @@ public final class RuleCommands implements Runnable {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException noNumber) {
-            throw root.wrong(
-                    "--on is '" + whole + "', but must be " + what + " or " + what + "=PRIORITY with a number");
+            throw root.wrong("rule.priorityForm", whole, what);
         }
     }
 

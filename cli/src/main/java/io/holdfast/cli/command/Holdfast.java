@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Credentials;
 import io.holdfast.cli.client.Environment;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.output.Words;
 import io.holdfast.protocol.text.SavedText;
@@ -123,9 +124,9 @@ public final class Holdfast implements Runnable {
     }
 
     public String language() {
-        String chosen = Optional.ofNullable(language).orElseGet(() -> Words.languageOf(environment));
+        String chosen = Optional.ofNullable(language).orElseGet(() -> Words.languageOf(environment::get));
         if (!chosen.equals("en") && !chosen.equals("zh")) {
-            throw wrong("--language is '" + chosen + "', but only en and zh exist");
+            throw wrong("language.unknown", chosen);
         }
         return chosen;
     }
@@ -140,9 +141,9 @@ public final class Holdfast implements Runnable {
         try {
             return SavedText.read(file);
         } catch (NoSuchFileException missing) {
-            throw wrong("there is no file " + file);
+            throw wrong("file.missing", file);
         } catch (AccessDeniedException closed) {
-            throw wrong("you may not read the file " + file);
+            throw wrong("file.closed", file);
         } catch (IOException unreadable) {
             throw wrong("the file " + file + " can't be read: " + unreadable.getMessage());
         }
@@ -153,7 +154,7 @@ public final class Holdfast implements Runnable {
         try {
             return parser.applyAsLong(text);
         } catch (IllegalArgumentException noSize) {
-            throw wrong(what + ": " + noSize.getMessage());
+            throw wrong("about", what, Sentence.reason(noSize));
         }
     }
 
@@ -161,8 +162,21 @@ public final class Holdfast implements Runnable {
         return json;
     }
 
-    /** A mistake on the command line: exit code 2, with the usage line of the command. */
-    public ParameterException wrong(String message) {
+    /** In the user's language, also while --language is wrong. */
+    public Words words() {
+        return new Words(language != null && language.matches("en|zh") ? language : Words.languageOf(environment::get));
+    }
+
+    /**
+     * A mistake on the command line: exit code 2, with the usage line of the command.
+     *
+     * @param key of the text that says what is wrong and what to do, as a rule in {@code failures_en.properties}
+     */
+    public ParameterException wrong(String key, Object... arguments) {
+        return wrong(words().of(key, arguments));
+    }
+
+    private ParameterException wrong(String message) {
         CommandLine.ParseResult typed = commandLine().getParseResult();
         return new ParameterException(
                 typed == null ? commandLine() : typed.asCommandLineList().getLast(), message);
@@ -212,8 +226,8 @@ public final class Holdfast implements Runnable {
                 return address;
             }
         } catch (URISyntaxException noAddress) {
-            throw wrong("'" + text + "' is no address of a manager: " + noAddress.getReason());
+            throw wrong("server.addressBroken", text, noAddress.getReason());
         }
-        throw wrong("'" + text + "' is no address of a manager; write for example " + DEFAULT_SERVER);
+        throw wrong("server.addressForm", text, DEFAULT_SERVER);
     }
 }

@@ -15,7 +15,7 @@ public final class ListFormat {
     /** The session of a command that has this option. */
     public Session session(Holdfast root) {
         if (csv && root.json()) {
-            throw root.wrong("--csv and --json are two formats; leave one out");
+            throw root.wrong("list.twoFormats");
         }
         return root.session();
     }

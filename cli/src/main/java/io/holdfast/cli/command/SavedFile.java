@@ -15,10 +15,10 @@ public final class SavedFile {
     /** Before the long work begins. */
     public static void requireNew(Holdfast root, Path file) {
         if (Files.exists(file)) {
-            throw root.wrong(file + " exists; name a new file");
+            throw root.wrong("file.exists", file);
         }
         if (!Files.isWritable(file.toAbsolutePath().resolveSibling("."))) {
-            throw root.wrong("the folder of " + file + " is missing or can't be written; name a file in another one");
+            throw root.wrong("file.noFolder", file);
         }
     }
 

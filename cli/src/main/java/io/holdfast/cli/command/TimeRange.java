@@ -30,7 +30,7 @@ public final class TimeRange {
         Instant first = instant(root, "--since", since, 0);
         Instant end = instant(root, "--until", until, 1);
         if (first != null && end != null && end.isBefore(first)) {
-            throw root.wrong("--until lies before --since; swap them");
+            throw root.wrong("time.swapped");
         }
         return Map.of("since", first == null ? "" : first.toString(), "until", end == null ? "" : end.toString());
     }
@@ -39,7 +39,7 @@ public final class TimeRange {
     public static Instant instant(Holdfast root, String option, String typed) {
         Instant instant = instant(root, option, typed, 0);
         if (instant == null) {
-            throw root.wrong(option + " is empty, but must be like " + FORMS);
+            throw root.wrong("time.empty", option);
         }
         return instant;
     }
@@ -64,7 +64,7 @@ public final class TimeRange {
                     ? LocalDateTime.parse(text).atZone(zone).toInstant()
                     : OffsetDateTime.parse(text).toInstant();
         } catch (DateTimeException wrong) {
-            throw root.wrong(option + " is '" + typed + "', but must be like " + FORMS);
+            throw root.wrong("time.form", option, typed);
         }
     }
 }

@@ -36,13 +36,13 @@ final class DatastoreAddress {
     boolean addTo(Holdfast root, Api.DatastoreChange body, @Nullable String nfsVersion) {
         long given = Stream.of(path, nfs, iscsi).filter(Objects::nonNull).count();
         if (given > 1) {
-            throw root.wrong("give one address: --path, --nfs or --iscsi");
+            throw root.wrong("datastore.oneAddress");
         }
         if (leaseLun != null && iscsi == null) {
-            throw root.wrong("--lease-lun needs --iscsi");
+            throw root.wrong("datastore.leaseLunAlone");
         }
         if (acceptOlder && given == 0) {
-            throw root.wrong("--accept-older needs --path, --nfs or --iscsi");
+            throw root.wrong("datastore.acceptOlderAlone");
         }
         if (path != null) {
             body.sharedPath(new Api.DatastoreChange.SharedPath().path(path));

@@ -47,8 +47,7 @@ public final class DatastoreCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do with datastores: list, show, add, import, create, expand, shrink, rotate-keys, set, evacuate, remove or forget");
+        throw root.wrong("datastore.whatToDo");
     }
 
     @Command(name = "list", description = "All datastores")
@@ -208,7 +207,7 @@ public final class DatastoreCommands implements Runnable {
                     Integer inFlight) {
         Api.DatastoreChange body = new Api.DatastoreChange();
         if (noChap && chapUser != null) {
-            throw root.wrong("--no-chap and --chap-username contradict each other");
+            throw root.wrong("datastore.chapOrNot");
         }
         if (noChap) {
             body.chap(null);
@@ -224,8 +223,7 @@ public final class DatastoreCommands implements Runnable {
         boolean moves = address.addTo(root, body, nfsVersion);
         body.inFlightMillis(inFlight);
         if (body.json().isEmpty()) {
-            throw root.wrong(
-                    "say what to change: --path, --nfs, --iscsi, --chap-username, --no-chap, --ceph-monitors, --ceph-username, --nfs-version or --in-flight-millis");
+            throw root.wrong("datastore.whatToChange");
         }
         Session session = root.session();
         String answer = session.api().patch(ApiClient.path("datastores", name), body.json());

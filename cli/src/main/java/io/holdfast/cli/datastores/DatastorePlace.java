@@ -92,27 +92,26 @@ final class DatastorePlace {
         long places =
                 Stream.of(san, iscsi, ceph, path, nfs).filter(Objects::nonNull).count();
         if (places > 1 || (needed && places == 0)) {
-            throw root.wrong(
-                    "say where the datastore is: either --iscsi with --lease-lun, or --nfs, or --path, or --ceph, or --san");
+            throw root.wrong("datastore.where");
         }
         if ((ceph == null) != (cephUser == null)) {
-            throw root.wrong("--ceph and --ceph-username need each other");
+            throw root.wrong("datastore.cephAndUser");
         }
         if (reservations != null && san == null) {
-            throw root.wrong("--reservations needs --san");
+            throw root.wrong("datastore.reservationsAlone");
         }
         if (nfsVersion != null && nfs == null) {
-            throw root.wrong("--nfs-version needs --nfs");
+            throw root.wrong("datastore.nfsVersionAlone");
         }
         if (local && path == null) {
-            throw root.wrong("--local needs --path");
+            throw root.wrong("datastore.localAlone");
         }
         if (thick && san == null) {
-            throw root.wrong("--thick needs --san");
+            throw root.wrong("datastore.thickAlone");
         }
         if (ceph != null) {
             if (!ceph.matches("[^/]+/[^/]+")) {
-                throw root.wrong("--ceph is '" + ceph + "', but must be MONITORS/POOL");
+                throw root.wrong("datastore.cephForm", ceph);
             }
             int slash = ceph.indexOf('/');
             Api.NewDatastore.Ceph pool = new Api.NewDatastore.Ceph().pool(ceph.substring(slash + 1));
@@ -128,12 +127,12 @@ final class DatastorePlace {
         } else if (iscsi != null) {
             body.iscsi(iscsi(root, iscsi).leaseLun(leaseLun));
             if (leaseLun == null) {
-                throw root.wrong("--iscsi needs --lease-lun, the LUN that holds the host leases");
+                throw root.wrong("datastore.iscsiAlone");
             }
         }
         if (chapUser != null) {
             if (iscsi == null) {
-                throw root.wrong("--chap-username needs --iscsi");
+                throw root.wrong("datastore.chapAlone");
             }
             body.iscsi().chap(chap(root, chapUser));
         }
@@ -143,7 +142,7 @@ final class DatastorePlace {
     static Api.NewDatastore.Nfs nfs(Holdfast root, String source, @Nullable String nfsVersion) {
         int colon = source.indexOf(":/");
         if (colon <= 0 || source.startsWith("://", colon)) {
-            throw root.wrong("--nfs is '" + source + "', but must be SERVER:/EXPORT, for example nas1:/export/vms");
+            throw root.wrong("datastore.nfsForm", source);
         }
         return new Api.NewDatastore.Nfs()
                 .server(source.substring(0, colon))
@@ -154,7 +153,7 @@ final class DatastorePlace {
     static Api.NewDatastore.Iscsi iscsi(Holdfast root, String target) {
         int slash = target.indexOf('/');
         if (slash <= 0 || slash == target.length() - 1) {
-            throw root.wrong("--iscsi is '" + target + "', but must be ADDRESS:PORT/IQN");
+            throw root.wrong("datastore.iscsiForm", target);
         }
         return new Api.NewDatastore.Iscsi().portal(target.substring(0, slash)).target(target.substring(slash + 1));
     }
@@ -165,7 +164,7 @@ final class DatastorePlace {
         if (user != null) {
             String key = root.environment("HOLDFAST_CEPH_KEY");
             if (key.isEmpty()) {
-                throw root.wrong("--ceph-username needs the key in HOLDFAST_CEPH_KEY");
+                throw root.wrong("datastore.noCephKey");
             }
             ceph.username(user).key(key);
         }
@@ -175,7 +174,7 @@ final class DatastorePlace {
     static Api.Chap chap(Holdfast root, String user) {
         String password = root.environment("HOLDFAST_CHAP_PASSWORD");
         if (password.isEmpty()) {
-            throw root.wrong("--chap-username needs the password in HOLDFAST_CHAP_PASSWORD");
+            throw root.wrong("datastore.noChapPassword");
         }
         return new Api.Chap().username(user).password(password);
     }

@@ -44,7 +44,7 @@ public final class DrillCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: allow, forbid, run, list, show, schedule or unschedule");
+        throw root.wrong("drill.whatToDo");
     }
 
     @Command(name = "allow", description = "Lets drills crash this VM")
@@ -147,8 +147,7 @@ public final class DrillCommands implements Runnable {
     @Command(name = "show", description = "The report of one drill")
     int show(@Parameters(paramLabel = "ID") String id, @Mixin ClusterChoice cluster) {
         Session session = root.session();
-        Api.Drill drill = find(session, cluster, id)
-                .orElseThrow(() -> root.wrong("there is no drill " + id + ": see holdfast drill list"));
+        Api.Drill drill = find(session, cluster, id).orElseThrow(() -> root.wrong("drill.unknownId", id));
         return session.show(drill.toString(), Api.Drill::new, report -> print(session, report));
     }
 
@@ -173,7 +172,7 @@ public final class DrillCommands implements Runnable {
                     .toInstant()
                     .toString());
         } catch (DateTimeException unreadable) {
-            throw root.wrong("--at: write " + at + " like 2027-03-07T02:00");
+            throw root.wrong("drill.atForm", at);
         }
         Session session = root.session();
         return session.done(

@@ -100,7 +100,7 @@ public final class WhatIfCommand implements Callable<Integer> {
     public Integer call() {
         Api.WhatIf body = withChanges(failure());
         if (body.json().isEmpty()) {
-            throw root.wrong("say what fails or changes: what-if --help");
+            throw root.wrong("whatIf.what");
         }
         Session session = root.session();
         String answer;
@@ -121,7 +121,7 @@ public final class WhatIfCommand implements Callable<Integer> {
                         .filter(Objects::nonNull)
                         .count()
                 > 1) {
-            throw root.wrong("give only one of --plane, --datastore, --network and --switch");
+            throw root.wrong("whatIf.onlyOne");
         }
         Api.WhatIf body = new Api.WhatIf().hosts(Given.list(hosts)).rack(rack).site(site);
         if (plane != null) {

@@ -33,7 +33,7 @@ public final class FolderCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with folders: list, show, create, set or delete");
+        throw root.wrong("folder.whatToDo");
     }
 
     @Command(name = "list", description = "All folders: what each holds with its subfolders, and its quota")
@@ -117,7 +117,7 @@ public final class FolderCommands implements Runnable {
         quota.put(root, body);
         allowed.put(body);
         if (body.isEmpty()) {
-            throw root.wrong("say what to change; folder set --help lists the settings");
+            throw root.wrong("folder.whatToChange");
         }
         Session session = root.session();
         String answer = session.api().patch(path(session, folder, cluster), body);

@@ -42,7 +42,7 @@ final class QuotaOptions {
 
     private static long count(Holdfast root, String option, String text) {
         if (!text.matches("[0-9]{1,9}")) {
-            throw root.wrong(option + " is '" + text + "', but must be a whole number, or none");
+            throw root.wrong("folder.quotaForm", option, text);
         }
         return Long.parseLong(text);
     }

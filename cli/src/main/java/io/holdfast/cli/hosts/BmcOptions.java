@@ -62,7 +62,7 @@ final class BmcOptions {
             return null;
         }
         if (bmc == null && kind != null && !kind.equals("pdu")) {
-            throw root.wrong("--bmc-kind " + kind + " needs --bmc-address");
+            throw root.wrong("bmc.namedKindAlone", kind);
         }
         Api.NewBmc whole = (bmc == null ? new Api.NewBmc() : bmc).kind(kind).timeoutMillis(timeoutMillis);
         if (outlets != null) {
@@ -78,8 +78,7 @@ final class BmcOptions {
     private static Api.NewOutlet outlet(Holdfast root, String text, int number) {
         Matcher parts = OUTLET.matcher(text);
         if (!parts.matches()) {
-            throw root.wrong(
-                    "--outlet is '" + text + "', but must be " + OUTLET_FORM + ", such as apc_snmp:10.0.9.201/7");
+            throw root.wrong("bmc.outletForm", text, OUTLET_FORM);
         }
         String own = root.environment(PDU_PASSWORD + "_" + number);
         return new Api.NewOutlet()

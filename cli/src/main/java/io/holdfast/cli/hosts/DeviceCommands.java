@@ -30,7 +30,7 @@ public final class DeviceCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with devices: list, labels, label or unlabel");
+        throw root.wrong("device.whatToDo");
     }
 
     @Command(name = "list", description = "The devices that VMs can get, and who has them")
@@ -115,7 +115,7 @@ public final class DeviceCommands implements Runnable {
                     @Nullable
                     Integer vlan) {
         if (label.isBlank() || label.equals("none") || label.equals("all")) {
-            throw root.wrong("a label can't be empty, 'none' or 'all'; device unlabel removes a label");
+            throw root.wrong("device.labelForm");
         }
         return send(
                 host, new Api.DeviceLabeling().addresses(addresses).label(label).vlan(vlan), "device.labelled");

@@ -1,6 +1,7 @@
 package io.holdfast.cli.hosts;
 
 import io.holdfast.api.Api;
+import io.holdfast.cli.output.Failure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -33,8 +34,7 @@ public final class EnrolmentFolder {
         Files.createDirectories(folder);
         for (String file : FILES) {
             if (Files.exists(folder.resolve(file))) {
-                throw new IOException(
-                        folder.resolve(file) + " exists already; name an empty folder, or remove it first");
+                throw new Failure("host.enrolmentExists", folder.resolve(file));
             }
         }
     }

@@ -30,8 +30,7 @@ public final class HostCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do with hosts: list, show, add, set, enrol, replace, maintenance, shutdown, reboot, power-on, lift-hold, confirm-isolation or remove");
+        throw root.wrong("host.whatToDo");
     }
 
     @Command(name = "list", description = "All hosts")
@@ -138,7 +137,7 @@ public final class HostCommands implements Runnable {
         Api.NewBmc newBmc = fields.bmc(bmc);
         if (noBmc && newBmc != null) {
             String other = bmc.address == null ? "the options for a BMC or outlets" : "--bmc-address";
-            throw root.wrong("--no-bmc and " + other + " contradict each other");
+            throw root.wrong("bmc.noneAndOne", other);
         }
         Api.HostChange body =
                 new Api.HostChange().name(newName).address(address).rack(rack).site(site);
@@ -147,7 +146,7 @@ public final class HostCommands implements Runnable {
         }
         body.networks(fields.networks(networks));
         if (body.json().isEmpty()) {
-            throw root.wrong("say what to change of host " + name + ": host set --help");
+            throw root.wrong("host.whatToChange", name);
         }
         Session session = root.session();
         return session.done(session.api().patch(ApiClient.path("hosts", name), body.json()), "host.changed", name);
@@ -185,7 +184,7 @@ public final class HostCommands implements Runnable {
                         .agent()
                         .state()
                         .equals("connected")) {
-            throw root.wrong(session.words().of("host.enrolConnected", name));
+            throw root.wrong("host.enrolConnected", name);
         }
         return enrolInto(folder, out, name);
     }
@@ -238,7 +237,7 @@ public final class HostCommands implements Runnable {
             @Option(names = "--no-drain", description = "Its VMs stay; only no others come") boolean noDrain,
             @Option(names = "--wait", description = "Wait until its VMs have left") boolean waits) {
         if (!onOrOff.equals("on") && !onOrOff.equals("off")) {
-            throw root.wrong("maintenance is '" + onOrOff + "', but must be on or off");
+            throw root.wrong("host.maintenanceForm", onOrOff);
         }
         boolean enabled = onOrOff.equals("on");
         Session session = root.session();
@@ -333,7 +332,7 @@ public final class HostCommands implements Runnable {
                     @Nullable
                     String operator) {
         if (!confirm.equals(name)) {
-            throw root.wrong("--confirm is '" + confirm + "', but the host is '" + name + "'; type its name twice");
+            throw root.wrong("host.confirmDiffers", confirm, name);
         }
         String person = operator == null ? System.getProperty("user.name", "") : operator;
         Api.ConfirmIsolationRequest body =

@@ -24,13 +24,13 @@ public final class HostFields {
             @Nullable String address, @Nullable Integer port, @Nullable String username, @Nullable String password) {
         if (address == null) {
             if (port != null || username != null || password != null) {
-                throw root.wrong("--bmc-port, --bmc-username and --bmc-password need --bmc-address");
+                throw root.wrong("bmc.loginAlone");
             }
             return null;
         }
         String secret = password == null ? root.environment("HOLDFAST_BMC_PASSWORD") : password;
         if (username == null || secret.isEmpty()) {
-            throw root.wrong("--bmc-address needs --bmc-username, and HOLDFAST_BMC_PASSWORD or --bmc-password");
+            throw root.wrong("bmc.addressAlone");
         }
         return new Api.NewBmc()
                 .address(address)
@@ -50,7 +50,7 @@ public final class HostFields {
         int equals = text.indexOf('=');
         int colon = text.indexOf(':', equals + 1);
         if (equals <= 0 || equals == text.length() - 1 || colon == equals + 1) {
-            throw root.wrong("--network is '" + text + "', but must be NAME=BRIDGE or NAME=BRIDGE:UPLINK,UPLINK");
+            throw root.wrong("host.networkForm", text);
         }
         String bridge = colon < 0 ? text.substring(equals + 1) : text.substring(equals + 1, colon);
         return new Api.HostNetwork()

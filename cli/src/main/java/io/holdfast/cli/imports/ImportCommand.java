@@ -12,6 +12,7 @@ import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
 import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.Cell;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Table;
 import io.holdfast.cli.vms.VmHardware;
 import io.holdfast.cli.vms.VmStart;
@@ -196,10 +197,10 @@ public final class ImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (file.toString().isEmpty()) {
-            throw root.wrong("say what to import: a file, vm, or vsphere");
+            throw root.wrong("import.what");
         }
         if (!Files.isRegularFile(file) && !Files.isDirectory(file)) {
-            throw root.wrong("there is no file " + file);
+            throw root.wrong("file.missing", file);
         }
         Session session = root.session();
         try (ApplianceFiles files = new ApplianceFiles(file)) {
@@ -229,11 +230,11 @@ public final class ImportCommand implements Callable<Integer> {
         try {
             return files.read(session, store, size);
         } catch (IOException unreadable) {
-            throw root.wrong(file + ": " + unreadable.getMessage());
+            throw root.wrong("about", file, Sentence.reason(unreadable));
         } catch (ApiException refused) {
             // The file is wrong, not the cluster.
             throw refused.problem().code().matches("(appliance|file)-.*")
-                    ? root.wrong(refused.problem().detail())
+                    ? root.wrong("asWorded", refused.problem().detail())
                     : refused;
         }
     }
@@ -244,23 +245,22 @@ public final class ImportCommand implements Callable<Integer> {
                 .toList();
         List<String> names = appliance.vms().stream().map(Api.ApplianceVm::name).toList();
         if (vms.isEmpty() || (vms.size() > 1 && (name != null || nics != null))) {
-            throw root.wrong(session.words().of("import.whichVm", String.join(", ", names)));
+            throw root.wrong("import.whichVm", String.join(", ", names));
         }
         return vms;
     }
 
     private Checked check(Session session, Api.ApplianceVm source, String store, List<RuntimeException> refusals) {
         if (source.hasRefusal()) {
-            throw root.wrong(session.words().text(source.refusal()));
+            throw root.wrong("asWorded", session.words().text(source.refusal()));
         }
         source.disks().forEach(disk -> new VolumeWork(root).requireEncryptable(disk, encryption.given() != null));
         if (drivers.wanted()) {
             if (encryption.given() != null) {
-                throw root.wrong(
-                        "drivers can't be installed into an encrypted VM; import it without them, or use vm encrypt afterwards");
+                throw root.wrong("import.driversEncrypted");
             }
             if (source.disks().stream().anyMatch(disk -> disk.file().isEmpty())) {
-                throw root.wrong("drivers can't be installed where a disk is empty; import it without them");
+                throw root.wrong("import.driversEmptyDisk");
             }
             var question = new Api.PreviewDriversRequest().datastore(store).virtioWin(drivers.disc());
             session.api().post("/imports/drivers/preview", question.json());
@@ -304,8 +304,7 @@ public final class ImportCommand implements Callable<Integer> {
                 .map(network -> "'" + network + "'")
                 .toList();
         if (!missing.isEmpty()) {
-            refusals.add(root.wrong(
-                    session.words().of("import.noNetwork", String.join(", ", missing), String.join(", ", known))));
+            refusals.add(root.wrong("import.noNetwork", String.join(", ", missing), String.join(", ", known)));
         }
     }
 

@@ -35,7 +35,8 @@ final class VsphereOptions {
     /** Has a request made of a body with the login added, and returns the answer. */
     String send(Holdfast root, Session session, ApiObject body, Function<JsonNode, String> request) throws IOException {
         String given = root.environment("HOLDFAST_VSPHERE_PASSWORD");
-        String password = given.isEmpty() ? LoginCommand.ask(session.words().of("login.password", user), true) : given;
+        String password =
+                given.isEmpty() ? LoginCommand.ask(root, session.words().of("login.password", user), true) : given;
         body.setAll(new Api.ListVsphereVmsRequest()
                 .url(vcenter.contains("://") ? vcenter : "https://" + vcenter)
                 .user(user)

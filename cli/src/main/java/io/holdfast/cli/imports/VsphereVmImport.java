@@ -89,7 +89,7 @@ final class VsphereVmImport implements Callable<Integer> {
             return list(root, session);
         }
         if (atOnce && then.prefersHosts()) {
-            throw root.wrong("--on comes too late for a VM that starts at once; make a rule afterwards: rule hosts");
+            throw root.wrong("import.onTooLate");
         }
         if (preview) {
             return preview(root, session);

@@ -30,7 +30,7 @@ public final class WaveCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: set, list, show, check, test, end-test, cut-over, cancel or delete");
+        throw root.wrong("wave.whatToDo");
     }
 
     @Command(
@@ -93,7 +93,7 @@ public final class WaveCommands implements Runnable {
                     .map(Api.WaveVm::vm)
                     .collect(Collectors.joining(", "));
             if (!Consent.possible(session)) {
-                throw root.wrong("this shuts down " + Cell.of(vms).text() + " in vSphere; confirm with --yes");
+                throw root.wrong("wave.confirmShutdown", Cell.of(vms).text());
             }
             if (!Consent.given(
                     session, session.words().of("wave.ask", Cell.of(vms).text()))) {

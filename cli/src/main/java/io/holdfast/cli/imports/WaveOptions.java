@@ -109,7 +109,7 @@ final class WaveOptions {
         for (String pair : after) {
             String[] sides = pair.split("=", 2);
             if (sides.length < 2) {
-                throw root.wrong("--after is '" + pair + "', but must be VM=NEEDED");
+                throw root.wrong("wave.afterForm", pair);
             }
             List.of(sides).forEach(vm -> requireMember(root, "--after", vm));
             needs.computeIfAbsent(sides[0], _ -> new ArrayList<>()).add(sides[1]);
@@ -127,7 +127,7 @@ final class WaveOptions {
 
     private void requireMember(Holdfast root, String option, String vm) {
         if (!vms.contains(vm)) {
-            throw root.wrong(option + " names '" + vm + "', but no --vm does");
+            throw root.wrong("wave.vmNotNamed", option, vm);
         }
     }
 

@@ -6,6 +6,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Dialogue;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.setup.BmcOnBoard;
 import io.holdfast.cli.setup.Changes;
 import io.holdfast.cli.setup.Server;
@@ -29,7 +30,7 @@ record BmcSetup(Session session, Server server, Changes changes) {
         try {
             password = bmc.makeUser(server, changes);
         } catch (IOException refused) {
-            return without(host, bmc, admission, String.valueOf(refused.getMessage()));
+            return without(host, bmc, admission, Sentence.reason(refused).in(session.words()));
         }
         if (dialogue.isPresent() && bmc.lanIsOff(server)) {
             offerLan(bmc, dialogue.get());

@@ -58,7 +58,7 @@ public final class JoinCommand implements Callable<Integer> {
             throw new IOException(session.words().of("setup.isHost"));
         }
         ServerSetup.clear(server, options);
-        JoinLink link = new JoinLink(address, JoinDesk.PORT, parsed());
+        JoinLink link = new JoinLink(address, JoinDesk.PORT, parsed(), session.words());
         ServerSetup setup = new ServerSetup(root, server, options, Dialogue.here(session.terminal()));
         ServerSetup.Plan plan = setup.look(Findings.of(server), own(), AGENT_PORTS);
         if (!setup.wanted()) {
@@ -74,7 +74,7 @@ public final class JoinCommand implements Callable<Integer> {
         try {
             return JoinCode.parse(code, "holdfast setup");
         } catch (IllegalArgumentException wrong) {
-            throw root.wrong(String.valueOf(wrong.getMessage()));
+            throw root.wrong("join.codeForm", code);
         }
     }
 

@@ -8,6 +8,9 @@ import com.sun.net.httpserver.HttpsServer;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Problem;
+import io.holdfast.cli.output.Failure;
+import io.holdfast.cli.output.Sentence;
+import io.holdfast.cli.output.Words;
 import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,7 +70,7 @@ final class JoinDesk implements AutoCloseable {
             code = JoinCode.of((X509Certificate) store.getCertificate(ALIAS));
             made = true;
         } catch (GeneralSecurityException e) {
-            throw new IOException("no key can be made for the servers that join: " + e.getMessage(), e);
+            throw new Failure(e, "join.noKey", Sentence.reason(e));
         } finally {
             if (!made) {
                 server.stop(0);
@@ -107,7 +110,7 @@ final class JoinDesk implements AutoCloseable {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             if (process.waitFor() != 0) {
-                throw new IOException(keytool + " has made no key in " + folder);
+                throw new Failure("join.keytoolFailed", keytool, folder);
             }
             KeyStore store = KeyStore.getInstance("PKCS12");
             try (InputStream stream = Files.newInputStream(file)) {
@@ -126,19 +129,24 @@ final class JoinDesk implements AutoCloseable {
         try (exchange) {
             try {
                 if (!known(exchange)) {
-                    throw refused(403, "the code is wrong or no longer valid", "Take the one that setup shows now.");
+                    throw refused(403, Sentence.of("join.wrongCode"), Sentence.of("join.wrongCodeRemedy"));
                 }
                 byte[] body = exchange.getRequestBody().readNBytes(MOST_BODY_BYTES);
                 String word = exchange.getRequestURI().getPath().substring(PATH.length());
                 String address = exchange.getRemoteAddress().getAddress().getHostAddress();
                 send(exchange, 200, serve(word, address, Json.parse(new String(body, StandardCharsets.UTF_8))));
             } catch (ApiException refused) {
-                Problem problem = refused.problem();
+                Problem problem = refused.problem(words(exchange));
                 send(exchange, problem.status() == 0 ? 503 : problem.status(), problem.document());
             } catch (IllegalArgumentException noJson) {
-                send(exchange, 400, Json.object().put("title", "the request can't be read"));
+                send(exchange, 400, Json.object().put("title", words(exchange).of("join.unreadable")));
             }
         }
+    }
+
+    /** In the language of the server that joins. */
+    private static Words words(HttpExchange exchange) {
+        return new Words("zh".equals(exchange.getRequestHeaders().getFirst("Accept-Language")) ? "zh" : "en");
     }
 
     private boolean known(HttpExchange exchange) {
@@ -163,19 +171,16 @@ final class JoinDesk implements AutoCloseable {
                 admitted.remove(name);
                 return Json.object();
             }
-            default -> throw refused(404, "nobody joins by '" + word + "'", "Install the same version on all servers.");
+            default -> throw refused(404, Sentence.of("join.unknownStep", word), Sentence.of("join.sameVersion"));
         }
     }
 
     private synchronized JsonNode admit(String name, String address, JsonNode asked) {
         if (admitted.size() >= MOST_HOSTS) {
-            throw refused(
-                    403,
-                    "this code was used for " + MOST_HOSTS + " servers",
-                    "Type 'holdfast setup' on the server that manages: it prints a new one.");
+            throw refused(403, Sentence.of("join.usedUp", MOST_HOSTS), Sentence.of("join.usedUpRemedy"));
         }
         if (!(asked instanceof ObjectNode host)) {
-            throw refused(400, "the request is no object", "Install the same version on all servers.");
+            throw refused(400, Sentence.of("join.noObject"), Sentence.of("join.sameVersion"));
         }
         JsonNode enrolment = manager.admit(host.put("address", address));
         admitted.put(name, address);
@@ -184,12 +189,13 @@ final class JoinDesk implements AutoCloseable {
 
     private void requireOwn(String name, String address) {
         if (!address.equals(admitted.get(name))) {
-            throw refused(403, "host " + name + " did not join from " + address + " by this code", "");
+            throw refused(403, Sentence.of("join.notOwn", name, address), Sentence.of("asWorded", ""));
         }
     }
 
-    private static ApiException refused(int status, String title, String remedy) {
-        return ApiException.refused(new Problem(status, title, "", "", remedy, "join-refused"));
+    private static ApiException refused(int status, Sentence title, Sentence remedy) {
+        return ApiException.refused(
+                words -> new Problem(status, title.in(words), "", "", remedy.in(words), "join-refused"));
     }
 
     private static void send(HttpExchange exchange, int status, JsonNode answer) throws IOException {

@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Problem;
 import io.holdfast.cli.client.ServerCheck;
+import io.holdfast.cli.output.Words;
 import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.net.URI;
@@ -25,14 +26,15 @@ final class JoinLink implements Admission {
     private final URI desk;
     private final String token;
     private final HttpClient http;
+    private final Words words;
 
-    JoinLink(String address, int port, JoinCode code) {
+    JoinLink(String address, int port, JoinCode code, Words words) {
+        this.words = words;
         this.desk = URI.create("https://" + address + ":" + port + JoinDesk.PATH);
         this.token = code.token();
         // Believes the one certificate whose fingerprint a person has carried over, and no other.
         SSLContext context = ServerCheck.context(
-                shown -> JoinCode.fingerprint(shown).equals(code.fingerprint()),
-                "another server answers than the one that printed the code");
+                shown -> JoinCode.fingerprint(shown).equals(code.fingerprint()), words.of("join.otherServer"));
         this.http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT_LIMIT)
@@ -59,21 +61,22 @@ final class JoinLink implements Admission {
         HttpRequest request = HttpRequest.newBuilder(desk.resolve(word))
                 .timeout(ANSWER_LIMIT)
                 .header("Authorization", "Bearer " + token)
+                .header("Accept-Language", words.language())
                 .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
                 .build();
         try {
             HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
             if (answer.statusCode() >= FIRST_ERROR_STATUS) {
-                throw ApiException.refused(Problem.of(answer.statusCode(), answer.body()));
+                throw ApiException.refused(Problem.of(answer.statusCode(), answer.body(), words.language()));
             }
             return Json.parse(answer.body());
         } catch (IOException silent) {
             throw ApiException.unanswered(new Problem(
                     0,
-                    "no server that lets others join answers at " + desk.getHost() + ":" + desk.getPort(),
-                    "The connection failed: " + reason(silent) + ".",
+                    words.of("join.silent", desk.getHost(), desk.getPort()),
+                    words.of("server.connectionFailed", reason(silent)),
                     "",
-                    "A code is valid for an hour. Type 'holdfast setup' on the server that manages: it prints a new one.",
+                    words.of("join.silentRemedy"),
                     "unreachable"));
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();

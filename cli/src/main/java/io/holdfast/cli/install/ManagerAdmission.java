@@ -7,6 +7,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.client.Problem;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.pair.PairOffer;
 import java.util.List;
 import java.util.Set;
@@ -59,10 +60,7 @@ public final class ManagerAdmission implements Admission {
         String name = Json.string(host, "name");
         String path = ApiClient.path("hosts", name);
         if (!wanted) {
-            throw refused(
-                    "there is a host " + name + " already",
-                    "name",
-                    "Does this server take its place? Then add --replace. Else give this one another --name.");
+            throw refused(Sentence.of("join.nameTaken", name), "name", Sentence.of("join.nameTakenRemedy"));
         }
         host.remove(List.of("name", "cluster"));
         api.post(path + "/actions/replace", host);
@@ -75,14 +73,15 @@ public final class ManagerAdmission implements Admission {
         String address = host.bmc().address();
         if (!address.isEmpty() && other.bmc().address().equals(address)) {
             throw refused(
-                    "the BMC " + address + " belongs to host " + other.name(),
+                    Sentence.of("join.bmcTaken", address, other.name()),
                     "bmc.address",
-                    "Each server has a BMC of its own. Correct --bmc-address.");
+                    Sentence.of("join.bmcTakenRemedy"));
         }
     }
 
-    private static ApiException refused(String title, String field, String remedy) {
-        return ApiException.refused(new Problem(409, title, "Nothing was changed.", field, remedy, "join-refused"));
+    private static ApiException refused(Sentence title, String field, Sentence remedy) {
+        return ApiException.refused(words ->
+                new Problem(409, title.in(words), words.of("join.unchanged"), field, remedy.in(words), "join-refused"));
     }
 
     @Override

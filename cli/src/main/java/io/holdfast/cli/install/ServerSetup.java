@@ -111,7 +111,7 @@ final class ServerSetup {
     private Api.@Nullable NewBmc given(HostFields fields) {
         Api.NewBmc bmc = fields.bmc(options.bmcAddress, options.bmcPort, options.bmcUsername, null);
         if (bmc == null && options.bmcKind != null) {
-            throw root.wrong("--bmc-kind needs --bmc-address");
+            throw root.wrong("bmc.kindAlone");
         }
         return bmc == null ? null : bmc.kind(options.bmcKind);
     }
@@ -214,7 +214,7 @@ final class ServerSetup {
         if (options.yes) {
             return true;
         }
-        Dialogue asked = dialogue.orElseThrow(() -> root.wrong(word("setup.nobody")));
+        Dialogue asked = dialogue.orElseThrow(() -> root.wrong("setup.nobody"));
         String answer = asked.ask(word("setup.goOn"), word("yes")).toLowerCase(Locale.ROOT);
         return !answer.startsWith("n") && !answer.equals(word("no"));
     }

@@ -191,7 +191,7 @@ public final class SetupCommand implements Callable<Integer> {
         List<String> found =
                 findings.addresses().stream().map(NetworkCards.Address::address).toList();
         if (found.isEmpty()) {
-            throw root.wrong(session.words().of("setup.noAddress"));
+            throw root.wrong("setup.noAddress");
         }
         if (found.size() == 1 || dialogue.isEmpty() || options.preview) {
             return found.getFirst();

@@ -36,7 +36,7 @@ public final class AlarmCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with alarms: alarm list|show|acknowledge|silence");
+        throw root.wrong("alarm.whatToDo");
     }
 
     @Command(name = "list", description = "Active alarms")
@@ -135,7 +135,7 @@ public final class AlarmCommands implements Runnable {
                         .filter(Objects::nonNull)
                         .count()
                 != 1) {
-            throw root.wrong("name one alarm, or one of --vm, --host, --datastore and --cluster");
+            throw root.wrong("alarm.which");
         }
         Api.NewSilence body = new Api.NewSilence()
                 .alarm(alarm)
@@ -154,7 +154,7 @@ public final class AlarmCommands implements Runnable {
     static long minutes(Holdfast root, String option, String typed) {
         Matcher time = TIME.matcher(typed.equals("0") ? "0m" : typed);
         if (!time.matches()) {
-            throw root.wrong(option + " is '" + typed + "', but must be a time such as 30m, 2h or 7d");
+            throw root.wrong("alarm.durationForm", option, typed);
         }
         long number = Long.parseLong(time.group(1));
         return switch (time.group(2)) {

@@ -40,7 +40,7 @@ public final class EventCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with events: event list [--follow]");
+        throw root.wrong("event.whatToDo");
     }
 
     @Command(
@@ -59,13 +59,13 @@ public final class EventCommands implements Runnable {
             @Mixin TimeRange range,
             @Mixin ListFormat format) {
         if (limit < 1 || limit > 1_000) {
-            throw root.wrong("--limit is " + limit + ", but must be between 1 and 1000");
+            throw root.wrong("event.limitRange", limit);
         }
         if (follow && !(host + vm + failover).isEmpty()) {
-            throw root.wrong("--follow shows all events; leave out --host, --vm and --failover");
+            throw root.wrong("event.followAll");
         }
         if (follow && (range.given() || format.csv())) {
-            throw root.wrong("--follow goes on from now; leave out --since, --until and --csv");
+            throw root.wrong("event.followFromNow");
         }
         Session session = format.session(root);
         Map<String, String> filter = new LinkedHashMap<>();

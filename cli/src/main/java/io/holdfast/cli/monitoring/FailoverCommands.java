@@ -30,7 +30,7 @@ public final class FailoverCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with failovers: list, show [ID], records, or save [ID]");
+        throw root.wrong("failover.whatToDo");
     }
 
     @Command(name = "list", description = "Failovers, newest first")

@@ -31,7 +31,7 @@ public final class NotifyCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with receivers: list, mail, webhook, snmp, test or remove");
+        throw root.wrong("notify.whatToDo");
     }
 
     /** What all receivers have. */

@@ -59,7 +59,7 @@ public final class ReportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (!part.isEmpty() && !PARTS.contains(part)) {
-            throw root.wrong("the part is '" + part + "', but must be one of " + String.join(", ", PARTS));
+            throw root.wrong("report.unknownPart", part, String.join(", ", PARTS));
         }
         Session session = format.session(root);
         Map<String, String> query = new TreeMap<>(range.query(root));

@@ -28,7 +28,7 @@ public final class SupportCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: bundle");
+        throw root.wrong("support.whatToDo");
     }
 
     @Command(

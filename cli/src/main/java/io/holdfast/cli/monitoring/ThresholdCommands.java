@@ -29,7 +29,7 @@ public final class ThresholdCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with thresholds: threshold list|set|reset");
+        throw root.wrong("threshold.whatToDo");
     }
 
     @Command(name = "list", description = "The thresholds for all, and those of single objects")
@@ -80,7 +80,7 @@ public final class ThresholdCommands implements Runnable {
                     @Nullable
                     Boolean enabled) {
         if (limit == null && lasting == null && enabled == null) {
-            throw root.wrong("say what to change: --limit, --lasting or --enabled");
+            throw root.wrong("threshold.whatToChange");
         }
         Api.ThresholdChange change = new Api.ThresholdChange()
                 .object(object)
@@ -105,7 +105,7 @@ public final class ThresholdCommands implements Runnable {
         }
         // An empty parameter would be left out, and the threshold for all would be reset.
         if (object.isEmpty()) {
-            throw root.wrong("the object's name is empty; name it, or leave it out to mean all");
+            throw root.wrong("threshold.emptyName");
         }
         session.api().delete(ApiClient.query(path, Map.of("object", object)));
         return session.removed("threshold.removed", name, object);

@@ -63,7 +63,7 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() {
         String expected = key == null ? null : key.replaceAll("[\\s:]", "").toLowerCase(Locale.ROOT);
         if (expected != null && !expected.matches("[0-9a-f]{64}")) {
-            throw root.wrong("--key must have 64 hexadecimal digits, as holdfast failover records shows them");
+            throw root.wrong("verify.keyForm");
         }
         Session session = root.session();
         byte[] content = read();
@@ -90,9 +90,9 @@ public final class VerifyCommand implements Callable<Integer> {
         try (InputStream content = Files.newInputStream(file)) {
             return content.readNBytes(RecordFile.MOST_BYTES + 1);
         } catch (NoSuchFileException missing) {
-            throw root.wrong("there is no file " + file);
+            throw root.wrong("file.missing", file);
         } catch (IOException unreadable) {
-            throw root.wrong("the file " + file + " can't be read: " + unreadable.getMessage());
+            throw root.wrong("file.unreadable", file, unreadable.getMessage());
         }
     }
 

@@ -96,7 +96,7 @@ public final class HostNetworkCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with the host networks: show, set, remove or apply");
+        throw root.wrong("hostNetwork.whatToDo");
     }
 
     @Command(name = "show", description = "The profile, and what each host has")
@@ -165,7 +165,7 @@ public final class HostNetworkCommands implements Runnable {
 
     private void requireRole(String role) {
         if (!ROLES.contains(role)) {
-            throw root.wrong("there is no network '" + role + "'; choose " + ROLE);
+            throw root.wrong("hostNetwork.unknownRole", role);
         }
     }
 

@@ -77,7 +77,7 @@ public final class PortGroupCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with port groups: add, set, show, bind, add-rule, remove-rule or remove");
+        throw root.wrong("portGroup.whatToDo");
     }
 
     @Command(
@@ -179,7 +179,7 @@ public final class PortGroupCommands implements Runnable {
         return change(target, name, group -> {
             List<Api.FirewallRule> rules = new ArrayList<>(group.firewall());
             if (position < 1 || position > rules.size()) {
-                throw root.wrong("port group " + name + " has no rule " + position + "; see: port-group show");
+                throw root.wrong("portGroup.unknownRule", name, position);
             }
             rules.remove(position - 1);
             group.firewall(rules);
@@ -203,6 +203,6 @@ public final class PortGroupCommands implements Runnable {
         return definition.portGroups().stream()
                 .filter(group -> group.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> root.wrong("the switch has no port group " + name + "; see: switch show"));
+                .orElseThrow(() -> root.wrong("portGroup.notOnSwitch", name));
     }
 }

@@ -70,7 +70,7 @@ public final class SwitchCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with switches: list, show, create, set, apply or remove");
+        throw root.wrong("switch.whatToDo");
     }
 
     @Command(name = "list", description = "All switches of a cluster")
@@ -158,7 +158,7 @@ public final class SwitchCommands implements Runnable {
     int create(@Mixin SwitchEdit target, @Mixin BondOptions options) {
         Session session = root.session();
         if (target.find(session).exists()) {
-            throw root.wrong("switch " + target.name + " exists; change it with: switch set");
+            throw root.wrong("switch.nameTaken", target.name);
         }
         Api.SwitchDefinition definition = new Api.SwitchDefinition();
         options.writeTo(definition);

@@ -20,17 +20,15 @@ public final class Bytes {
 
     private Bytes() {}
 
-    /** The number of bytes. @throws IllegalArgumentException when the text is no size, saying what one looks like */
+    /** The number of bytes. @throws Malformed when the text is no size, saying what one looks like */
     public static long parse(String text) {
         Matcher form = FORM.matcher(text);
         if (!form.matches() || (form.group(2) != null && form.group(3) == null)) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is no size; write bytes, or a number with KiB, MiB, GiB or TiB, for example 2GiB");
+            throw new Malformed("size.form", text);
         }
         String fraction = form.group(2) == null ? "0" : form.group(2);
         if (fraction.length() == 3 && Long.parseLong(form.group(1)) > 0) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' may mean a fraction or thousands; write a whole number without a separator");
+            throw new Malformed("size.separator", text);
         }
         int power = form.group(3) == null ? 0 : "BKMGT".indexOf(form.group(3).toUpperCase(Locale.ROOT));
         // Disks and memory come in whole blocks: a fraction is rounded up to the next smaller unit.
@@ -42,7 +40,7 @@ public final class Bytes {
                     .multiply(BigDecimal.valueOf(STEP).pow(below))
                     .longValueExact();
         } catch (ArithmeticException tooLarge) {
-            throw new IllegalArgumentException("'" + text + "' is more bytes than there can be", tooLarge);
+            throw new Malformed(tooLarge, "size.tooLarge", text);
         }
     }
 
@@ -50,8 +48,7 @@ public final class Bytes {
     public static long ofDevice(String text) {
         long bytes = parse(text);
         if (bytes < MEBIBYTE && text.strip().matches("\\d+")) {
-            throw new IllegalArgumentException("'" + text + "' would be " + bytes + " bytes; add a unit, for example "
-                    + bytes + "GiB or " + bytes + "MiB");
+            throw new Malformed("size.noUnit", text, bytes);
         }
         return bytes;
     }
@@ -59,8 +56,7 @@ public final class Bytes {
     /** Per second, where Mb may mean bits. */
     public static long ofRate(String text) {
         if (text.strip().matches(".*[KMGT]i?b(/s)?")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' may mean bits; write bytes per second, for example 50MiB");
+            throw new Malformed("size.bits", text);
         }
         return parse(text.strip().replaceFirst("/s$", ""));
     }

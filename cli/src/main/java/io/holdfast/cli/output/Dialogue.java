@@ -5,6 +5,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -22,7 +23,8 @@ public final class Dialogue {
     public static Optional<Dialogue> here(Terminal terminal) {
         Console console = System.console();
         return console != null && console.isTerminal()
-                ? Optional.of(new Dialogue(terminal, new InputStreamReader(System.in, StandardCharsets.UTF_8)))
+                ? Optional.of(
+                        new Dialogue(terminal, new InputStreamReader(System.in, StandardCharsets.UTF_8.newDecoder())))
                 : Optional.empty();
     }
 
@@ -30,7 +32,11 @@ public final class Dialogue {
     public String ask(String question, String found) throws IOException {
         terminal.out().print(question + " [" + found + "] ");
         terminal.out().flush();
-        String line = answers.readLine();
-        return line == null || line.isBlank() ? found : line.strip();
+        try {
+            String line = answers.readLine();
+            return line == null || line.isBlank() ? found : line.strip();
+        } catch (CharacterCodingException other) {
+            throw new Failure(other, "input.terminalEncoding");
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.holdfast.cli.output;
 
 import io.holdfast.api.Api;
-import io.holdfast.cli.client.Environment;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -9,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the CLI says, in English or Chinese. Codes of the API (states, stages, proofs) are words too: {@code code.dead}.
@@ -21,24 +22,32 @@ public final class Words {
     private static final Pattern ARGUMENT = Pattern.compile("\\{([0-9])}");
 
     private final String language;
-    private final Properties texts = new Properties();
+    private final Properties texts;
+    /** Read at the first need, because most commands fail at nothing. */
+    private volatile @Nullable Properties failures;
 
     /** @param language {@code en} or {@code zh} */
     public Words(String language) {
         this.language = language;
-        String resource = "/io/holdfast/cli/words_" + language + ".properties";
+        texts = read("words");
+    }
+
+    private Properties read(String file) {
+        Properties read = new Properties();
+        String resource = "/io/holdfast/cli/" + file + "_" + language + ".properties";
         try (Reader reader = new InputStreamReader(
                 Objects.requireNonNull(Words.class.getResourceAsStream(resource), resource), StandardCharsets.UTF_8)) {
-            texts.load(reader);
+            read.load(reader);
+            return read;
         } catch (IOException broken) {
             throw new IllegalStateException("cannot read " + resource + " of this program", broken);
         }
     }
 
     /** {@code zh} when the environment's locale is Chinese, else {@code en}. POSIX order: LC_ALL, LC_MESSAGES, LANG. */
-    public static String languageOf(Environment environment) {
+    public static String languageOf(UnaryOperator<String> environment) {
         for (String name : new String[] {"LC_ALL", "LC_MESSAGES", "LANG"}) {
-            String locale = environment.get(name);
+            String locale = environment.apply(name);
             if (!locale.isEmpty()) {
                 return locale.toLowerCase(Locale.ROOT).startsWith("zh") ? "zh" : "en";
             }
@@ -52,7 +61,8 @@ public final class Words {
 
     /** The text of this key with its arguments. @throws IllegalArgumentException when there is no such key */
     public String of(String key, Object... arguments) {
-        String text = texts.getProperty(key);
+        String text =
+                texts.containsKey(key) ? texts.getProperty(key) : failures().getProperty(key);
         if (text == null) {
             throw new IllegalArgumentException("no text for " + key + " in " + language);
         }
@@ -60,7 +70,8 @@ public final class Words {
                 ? text
                 : ARGUMENT.matcher(text).replaceAll(found -> {
                     Object argument = arguments[Integer.parseInt(found.group(1))];
-                    return Matcher.quoteReplacement(String.valueOf(argument));
+                    return Matcher.quoteReplacement(
+                            argument instanceof Sentence inner ? inner.in(this) : String.valueOf(argument));
                 });
     }
 
@@ -76,6 +87,15 @@ public final class Words {
 
     public String text(Api.Translations text) {
         return Printable.value(language.equals("zh") && !text.zh().isEmpty() ? text.zh() : text.en());
+    }
+
+    Properties failures() {
+        Properties known = failures;
+        if (known == null) {
+            known = read("failures");
+            failures = known;
+        }
+        return known;
     }
 
     Properties all() {

@@ -33,7 +33,7 @@ public final class ArbiterCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with the arbiter: enable, status or disable");
+        throw root.wrong("arbiter.whatToDo");
     }
 
     @Command(

@@ -40,8 +40,7 @@ public final class HaCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do with the management nodes: enable, status, switch-over, add-node, remove-node, upgrade or disable");
+        throw root.wrong("ha.whatToDo");
     }
 
     @Command(
@@ -103,10 +102,10 @@ public final class HaCommands implements Runnable {
         Session session = root.session();
         if (witness != null) {
             if (peer != null || code != null || arbiter != null || arbiterCode != null || preview) {
-                throw root.wrong("--witness goes only with --vip and --gateway");
+                throw root.wrong("ha.witnessOptions");
             }
             if (!witness.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}")) {
-                throw root.wrong("--witness is '" + witness + "', but must be an IPv4 address");
+                throw root.wrong("witness.addressForm", witness);
             }
             return ofHosts(session, root::environment, PairOffer.withWitness(session, witness), vip, gateway);
         }
@@ -114,8 +113,7 @@ public final class HaCommands implements Runnable {
             return ofHosts(session, root::environment, PairOffer.asked(session), vip, gateway);
         }
         if (peer == null || code == null || arbiter == null) {
-            throw root.wrong(
-                    "--peer, --code and --arbiter belong together; three hosts need none of them, and no --preview");
+            throw root.wrong("ha.peerOptions");
         }
         Api.EnableHaRequest body =
                 new Api.EnableHaRequest().peer(peer).code(code).arbiter(arbiter).arbiterCode(arbiterCode);

@@ -4,6 +4,7 @@ import io.holdfast.api.Api;
 import io.holdfast.cli.client.Environment;
 import io.holdfast.cli.client.RootShell;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.output.Sentence;
 import java.io.IOException;
 import java.util.List;
 
@@ -95,8 +96,7 @@ final class PairPreparation {
             there.run("true");
             return there;
         } catch (IOException closed) {
-            throw new IOException(
-                    session.words().of(closedKey, host, address, String.valueOf(closed.getMessage())), closed);
+            throw new IOException(session.words().of(closedKey, host, address, Sentence.reason(closed)), closed);
         }
     }
 

@@ -28,7 +28,7 @@ public final class SpareCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with spares: add, list, remove or after");
+        throw root.wrong("spare.whatToDo");
     }
 
     @Command(

@@ -60,7 +60,7 @@ public final class QualifyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (onlyReport && (watchdog != null || powerOff != null)) {
-            throw root.wrong("--report measures nothing; leave --watchdog and --power-off out");
+            throw root.wrong("qualify.reportAlone");
         }
         Session session = root.session();
         String path = ApiClient.path("hosts", host, "qualify");

@@ -8,7 +8,6 @@ import io.holdfast.cli.command.ClusterChoice;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Progress;
-import io.holdfast.cli.output.Words;
 import io.holdfast.cli.walk.Bilingual;
 import io.holdfast.cli.walk.OwnObjects;
 import io.holdfast.cli.walk.Requests;
@@ -100,11 +99,11 @@ public final class SelftestCommand implements Callable<Integer> {
                 || !evacuated.isEmpty()
                 || !otherCluster.isEmpty();
         if ((onlyReport && onlyCleanUp) || ((onlyReport || onlyCleanUp) && tests)) {
-            throw root.wrong("--report and --clean-up test nothing; use each alone, or with --cluster");
+            throw root.wrong("selftest.reportAlone");
         }
         int limit = Objects.requireNonNullElse(minutes, USUAL_MINUTES);
         if (limit < 1 || limit > MOST_MINUTES) {
-            throw root.wrong("--minutes " + limit + ": choose 1 to " + MOST_MINUTES);
+            throw root.wrong("selftest.minutesRange", limit, MOST_MINUTES);
         }
         Session session = root.session();
         Api.Cluster chosen = cluster(session.api());
@@ -236,16 +235,15 @@ public final class SelftestCommand implements Callable<Integer> {
 
     private void requireAmong(String option, String name, List<String> known) {
         if (!known.contains(name)) {
-            throw root.wrong(option + " " + name + ": "
-                    + (known.isEmpty()
-                            ? "there is none; leave the option out"
-                            : "choose one of " + String.join(", ", known)));
+            throw known.isEmpty()
+                    ? root.wrong("selftest.noneToChoose", option, name)
+                    : root.wrong("selftest.chooseOne", option, name, String.join(", ", known));
         }
     }
 
     private void refuseIf(boolean wrong, String key, String name) {
         if (wrong) {
-            throw root.wrong(new Words(root.language()).of("selftest." + key, name));
+            throw root.wrong("selftest." + key, name);
         }
     }
 }

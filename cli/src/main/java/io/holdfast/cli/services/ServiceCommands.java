@@ -36,7 +36,7 @@ public final class ServiceCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with services: list, show, set or remove");
+        throw root.wrong("service.whatToDo");
     }
 
     /** The options of a probe. */
@@ -184,10 +184,10 @@ public final class ServiceCommands implements Runnable {
                         .filter(Objects::nonNull)
                         .count()
                 != 1) {
-            throw root.wrong("name one probe: --tcp, --http, --https or --run");
+            throw root.wrong("service.oneProbe");
         }
         if (options.program == null && !options.arguments.isEmpty()) {
-            throw root.wrong("--argument belongs to --run");
+            throw root.wrong("service.argumentAlone");
         }
         Api.Probe probe = new Api.Probe()
                 .from(options.from)
@@ -203,8 +203,7 @@ public final class ServiceCommands implements Runnable {
         String place = options.http != null ? options.http : String.valueOf(options.https);
         Matcher parts = Pattern.compile(":?(\\d{1,5})?(/.*)?").matcher(place);
         if (!parts.matches()) {
-            throw root.wrong(
-                    "'" + place + "' is no port and path; write 8080/health or /health, and the address behind the VM");
+            throw root.wrong("service.placeForm", place);
         }
         return probe.kind(options.http != null ? "http" : "https")
                 .port(parts.group(1) == null ? null : Integer.valueOf(parts.group(1)))

@@ -1,5 +1,6 @@
 package io.holdfast.cli.setup;
 
+import io.holdfast.cli.output.Failure;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -90,10 +91,9 @@ public record BmcOnBoard(int channel, String address) {
         System.arraycopy(new String[] {"-c", "user", "list", String.valueOf(channel)}, 0, list, ipmitool.length, 4);
         Server.Said users = server.ask(list);
         if (!users.well()) {
-            throw new IOException(
-                    "the BMC does not list its users: " + users.text().strip());
+            throw new Failure("bmc.noUserList", users.text().strip());
         }
-        int place = place(users.text()).orElseThrow(() -> new IOException("the BMC has no room for a further user"));
+        int place = place(users.text()).orElseThrow(() -> new Failure("bmc.noRoom"));
         String program = String.join(" ", ipmitool);
         String undo = String.join(
                 "; ",

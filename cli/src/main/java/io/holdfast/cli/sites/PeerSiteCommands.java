@@ -29,7 +29,7 @@ public final class PeerSiteCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with peer sites: list, add, set, witness or remove");
+        throw root.wrong("peerSite.whatToDo");
     }
 
     @Command(name = "list", description = "All peer sites, and whether they answer")
@@ -85,7 +85,7 @@ public final class PeerSiteCommands implements Runnable {
 
         Api.PeerSiteChange change(Holdfast root) {
             if (code != null && code.isBlank()) {
-                throw root.wrong("--code is empty; give the code that the other site has printed");
+                throw root.wrong("peerSite.emptyCode");
             }
             return new Api.PeerSiteChange()
                     .code(code == null ? null : code.strip())
@@ -132,12 +132,12 @@ public final class PeerSiteCommands implements Runnable {
         Api.PeerSiteChange change = settings.change(root).address(address);
         if (newCode) {
             if (settings.code != null) {
-                throw root.wrong("give --new-code at one site, and --code at the other");
+                throw root.wrong("peerSite.oneCode");
             }
             change.newCode(true);
         }
         if (change.json().isEmpty()) {
-            throw root.wrong("say what to change, for example --bandwidth 10MiB");
+            throw root.wrong("peerSite.whatToChange");
         }
         Session session = root.session();
         if (find(session, name).isEmpty()) {
@@ -161,7 +161,7 @@ public final class PeerSiteCommands implements Runnable {
                     String code,
             @Option(names = "--remove", description = "Forget the witness") boolean remove) {
         if (remove ? address != null || code != null : address == null) {
-            throw root.wrong("give either the ADDRESS of the witness and its --code, or --remove");
+            throw root.wrong("peerSite.witnessOptions");
         }
         Session session = root.session();
         String path = ApiClient.path("peer-sites", name, "witness");

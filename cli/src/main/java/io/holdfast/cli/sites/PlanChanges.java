@@ -29,13 +29,13 @@ public record PlanChanges(Holdfast root) {
         for (String vm : vms) {
             String name = nameIn(plan, vm);
             if (!names(plan).contains(name)) {
-                throw root.wrong(plan.name() + " has no VM " + vm + "; see holdfast recovery-plan show " + plan.name());
+                throw root.wrong("recoveryPlan.vmNotInPlan", plan.name(), vm);
             }
             groups.forEach(group -> group.remove(name));
         }
         groups.removeIf(List::isEmpty);
         if (groups.isEmpty()) {
-            throw root.wrong("no VM would be left; type holdfast recovery-plan remove " + plan.name());
+            throw root.wrong("recoveryPlan.lastVm", plan.name());
         }
         return regroup(plan, groups);
     }

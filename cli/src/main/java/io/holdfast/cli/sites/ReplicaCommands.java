@@ -29,7 +29,7 @@ public final class ReplicaCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: list, recover, seed, retention, keep-point or delete-point");
+        throw root.wrong("replica.whatToDo");
     }
 
     @Command(name = "list", description = "The replicas at this site, also those without a plan")
@@ -175,8 +175,7 @@ public final class ReplicaCommands implements Runnable {
                 .distinct()
                 .toList();
         if (typed.isEmpty() || found.size() != 1) {
-            throw root.wrong("'" + typed + "' is not one kept point of " + vm
-                    + "; see replica list --points, and --json for ids");
+            throw root.wrong("replica.whichPoint", typed, vm);
         }
         return found.getFirst();
     }
@@ -209,7 +208,7 @@ public final class ReplicaCommands implements Runnable {
                     boolean withoutProof,
             @Option(names = "--start", description = "Start it afterwards") boolean start) {
         if (name != null && (name.isBlank() || vms.size() > 1)) {
-            throw root.wrong("--as takes one name, for one VM");
+            throw root.wrong("replica.asForOne");
         }
         Api.ReplicaRecovery body = new Api.ReplicaRecovery()
                 .before(

@@ -35,7 +35,7 @@ public final class TaskCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with tasks: list, show, wait or cancel");
+        throw root.wrong("task.whatToDo");
     }
 
     @Command(name = "list", description = "Those under way, then the newest that have ended")
@@ -103,7 +103,7 @@ public final class TaskCommands implements Runnable {
                     @Nullable
                     Integer seconds) {
         if (seconds != null && seconds < 0) {
-            throw root.wrong("--timeout-seconds is " + seconds + ", but must be 0 or more");
+            throw root.wrong("task.timeoutRange", seconds);
         }
         return follow(root.session(), id, seconds);
     }

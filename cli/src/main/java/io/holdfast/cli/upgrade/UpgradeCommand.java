@@ -13,6 +13,7 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Progress;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.output.Words;
 import io.holdfast.cli.pair.HaCommands;
@@ -100,7 +101,7 @@ public final class UpgradeCommand implements Callable<Integer> {
                 }
                 return code;
             } catch (IOException | RuntimeException failure) {
-                announced.failed("upgrade.task.failed", String.valueOf(failure.getMessage()));
+                announced.failed("upgrade.task.failed", Sentence.reason(failure));
                 throw failure;
             }
         }
@@ -148,7 +149,7 @@ public final class UpgradeCommand implements Callable<Integer> {
                         refusals.add(session.words().of("upgrade.noPackages", host.name(), architecture));
                     }
                 } catch (IOException closed) {
-                    refusals.add(session.words().of("upgrade.noSsh", host.name(), String.valueOf(closed.getMessage())));
+                    refusals.add(session.words().of("upgrade.noSsh", host.name(), Sentence.reason(closed)));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.holdfast.cli.upgrade;
 
 import io.holdfast.cli.client.RootShell;
+import io.holdfast.cli.output.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +48,10 @@ record UpgradePackages(String version, Map<String, List<Path>> files) {
             }
         }
         if (versions.size() != 1 || !kinds.values().stream().allMatch(KINDS::equals)) {
-            throw new IOException(folder + " must hold holdfast-cli, holdfast-host and holdfast-manager of one version,"
-                    + " but holds "
-                    + files.values().stream()
+            throw new Failure(
+                    "upgrade.wrongPackages",
+                    folder,
+                    files.values().stream()
                             .flatMap(List::stream)
                             .map(folder::relativize)
                             .toList());
@@ -73,7 +75,7 @@ record UpgradePackages(String version, Map<String, List<Path>> files) {
         String architecture = architecture(shell);
         List<Path> fitting = files.get(architecture);
         if (fitting == null) {
-            throw new IOException("the folder holds no packages for " + architecture);
+            throw new Failure("upgrade.noArchitecture", architecture);
         }
         return fitting;
     }

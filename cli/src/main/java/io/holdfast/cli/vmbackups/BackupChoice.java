@@ -29,9 +29,9 @@ final class BackupChoice {
                     .filter(Api.VmBackup::verified)
                     .toList();
             if (all.stream().map(BackupChoice::lineage).distinct().count() != 1) {
-                throw root.wrong(
-                        "repository " + name + " has verified backups of " + (all.isEmpty() ? "no VM" : "several VMs")
-                                + " named " + backup + "; take an id from: holdfast vm-backup list");
+                throw all.isEmpty()
+                        ? root.wrong("vmBackup.noneOfName", name, backup)
+                        : root.wrong("vmBackup.severalOfName", name, backup);
             }
             id = all.getFirst().id();
         }

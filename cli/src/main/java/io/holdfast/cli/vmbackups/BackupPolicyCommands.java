@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Table;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ public final class BackupPolicyCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: list, set or remove");
+        throw root.wrong("backupPolicy.whatToDo");
     }
 
     /** The options of a policy; null leaves a setting as it is. */
@@ -165,7 +166,7 @@ public final class BackupPolicyCommands implements Runnable {
         try {
             given = settings.given();
         } catch (IllegalArgumentException wrong) {
-            throw root.wrong("--bandwidth: " + wrong.getMessage());
+            throw root.wrong("about", "--bandwidth", Sentence.reason(wrong));
         }
         Api.BackupPolicyChange body =
                 new Api.BackupPolicyChange().timeZone(ZoneId.systemDefault().getId());

@@ -46,7 +46,7 @@ final class DiskExportCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root().wrong("say what to do: open or close");
+        throw root().wrong("diskExport.whatToDo");
     }
 
     @Command(
@@ -128,15 +128,14 @@ final class DiskExportCommands implements Runnable {
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.delete(draft(folder));
         } catch (IOException unwritable) {
-            throw root().wrong("--certificates: " + folder + " is no folder that you can write to");
+            throw root().wrong("diskExport.noFolder", folder);
         }
         for (String name : List.of(AUTHORITY, CERTIFICATE, KEY)) {
             if (Files.isDirectory(folder.resolve(name))) {
-                throw root().wrong("--certificates: " + folder.resolve(name) + " is a folder");
+                throw root().wrong("diskExport.isFolder", folder.resolve(name));
             }
             if (Files.exists(folder.resolve(name)) && !holdsFormerExport(folder)) {
-                throw root().wrong("--certificates: " + folder.resolve(name)
-                        + " exists, and is not from a former export; name another folder");
+                throw root().wrong("diskExport.foreignFile", folder.resolve(name));
             }
         }
     }

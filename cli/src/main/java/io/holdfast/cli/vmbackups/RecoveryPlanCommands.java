@@ -47,8 +47,7 @@ public final class RecoveryPlanCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do: list, show, reports, rpo-history, set, add-vm, remove-vm, remove, pause, resume, verify, drill, switch-over, failover, failback, thaw or confirm-home");
+        throw root.wrong("recoveryPlan.whatToDo");
     }
 
     @Command(name = "list", description = "All plans, with their last runs")
@@ -294,7 +293,7 @@ public final class RecoveryPlanCommands implements Runnable {
     int set(@Parameters(paramLabel = "NAME") String name, @Mixin RepositoryOption repository, @Mixin Plan plan) {
         boolean replicated = plan.site != null;
         if (plan.site != null && plan.site.isBlank()) {
-            throw root.wrong("--site is empty; holdfast peer-site list shows the names");
+            throw root.wrong("recoveryPlan.emptySite");
         }
         onlyWithSite(replicated, "--rpo", plan.rpo != null);
         onlyWithSite(replicated, "--witness", plan.witness);
@@ -329,7 +328,7 @@ public final class RecoveryPlanCommands implements Runnable {
             }
             return new PlanChanges(root).store(name, before, body.paused(Given.flag(plan.paused)));
         } else if (find(session, name).filter(RecoveryPlanCommands::replicates).isPresent()) {
-            throw root.wrong("set replaces the whole plan " + name + "; repeat its --site and its other options");
+            throw root.wrong("recoveryPlan.setReplaces", name);
         } else {
             body.repository(Given.text(repository.chosen(root, session)))
                     .maxAgeHours(Objects.requireNonNullElse(plan.maxAgeHours, 48));
@@ -532,13 +531,13 @@ public final class RecoveryPlanCommands implements Runnable {
 
     private void onlyWithSite(boolean replicated, String option, boolean given) {
         if (given && !replicated) {
-            throw root.wrong(option + " is only for a plan with a --site");
+            throw root.wrong("recoveryPlan.onlyWithSite", option);
         }
     }
 
     private void onlyWithBackups(boolean replicated, String option, boolean given) {
         if (given && replicated) {
-            throw root.wrong(option + " is not for a plan with a --site; leave it out");
+            throw root.wrong("recoveryPlan.notWithSite", option);
         }
     }
 
@@ -548,7 +547,7 @@ public final class RecoveryPlanCommands implements Runnable {
         }
         Matcher span = SPAN.matcher(typed);
         if (!span.matches()) {
-            throw root.wrong(option + " is '" + typed + "', but must be like 30s, 5m or 2h");
+            throw root.wrong("recoveryPlan.durationForm", option, typed);
         }
         int unit = switch (span.group(2)) {
             case "h" -> 3600;

@@ -28,7 +28,7 @@ public final class RepositoryCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: list, add, check, signing-key, retire-key or remove");
+        throw root.wrong("repository.whatToDo");
     }
 
     @Command(name = "list", description = "All repositories")
@@ -157,7 +157,7 @@ public final class RepositoryCommands implements Runnable {
 
     private String secret(String variable) {
         if (root.environment(variable).isEmpty()) {
-            throw root.wrong(variable + " is not set; type: read -rs " + variable + "; export " + variable);
+            throw root.wrong("repository.variableUnset", variable);
         }
         return root.environment(variable);
     }

@@ -20,10 +20,9 @@ final class RepositoryOption {
                         .map(Api.BackupRepository::name)
                         .toList();
         if (names.size() != 1) {
-            throw root.wrong(
-                    names.isEmpty()
-                            ? "there is no repository; add one: holdfast repository add NAME LOCATION"
-                            : "choose with --repository: " + String.join(", ", names));
+            throw names.isEmpty()
+                    ? root.wrong("repository.noneYet")
+                    : root.wrong("repository.which", String.join(", ", names));
         }
         return names.getFirst();
     }

@@ -25,7 +25,7 @@ public final class SiteBackupCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do: create, list, save or import");
+        throw root.wrong("siteBackup.whatToDo");
     }
 
     private String path(Session session, RepositoryOption repository) {

@@ -48,8 +48,7 @@ public final class VmBackupCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do: status, create, list, restore, files, test, delete, prune, jobs, cancel or export");
+        throw root.wrong("vmBackup.whatToDo");
     }
 
     @Command(name = "status", description = "The last backup and restore test of each VM, by its policies")

@@ -17,8 +17,7 @@ final class DiskOption {
         List<String> parts = new ArrayList<>(List.of(text.split(":", -1)));
         String mode = parts.size() > 2 && MODES.contains(parts.getLast()) ? parts.removeLast() : "";
         if (parts.size() < 2 || parts.size() > 3 || (parts.size() == 3 && isWord(parts.getLast()))) {
-            throw root.wrong("--disk is '" + text + "', but must be DATASTORE:SIZE or DATASTORE:VOLUME[:SIZE][:ro]."
-                    + " A shared disk ends with :multi-writer or :scsi-reservations");
+            throw root.wrong("vm.diskForm", text);
         }
         boolean readOnly = mode.equals("ro");
         Api.NewDisk disk =

@@ -55,7 +55,7 @@ final class OperatingSystems {
                 return os;
             }
         }
-        throw root.wrong("--os is '" + id + "', which osinfo-db doesn't know; take the nearest of holdfast vm systems");
+        throw root.wrong("vm.unknownSystem", id);
     }
 
     /** A --disk that names only a datastore gets the size that suits the system. */

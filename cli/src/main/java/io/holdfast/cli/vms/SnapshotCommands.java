@@ -45,7 +45,7 @@ public final class SnapshotCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with snapshots: list, create, set, revert, delete or plan");
+        throw root.wrong("snapshot.whatToDo");
     }
 
     @Command(
@@ -162,7 +162,7 @@ public final class SnapshotCommands implements Runnable {
                     String displayName,
             @Option(names = "--description", paramLabel = "TEXT") @Nullable String description) {
         if (displayName == null && description == null) {
-            throw root.wrong("say what to change: --display-name or --description");
+            throw root.wrong("snapshot.whatToChange");
         }
         Session session = root.session();
         Api.SnapshotChange body =
@@ -234,7 +234,7 @@ public final class SnapshotCommands implements Runnable {
                 && find(session, vm, name)
                         .filter(its -> !its.history().exists())
                         .isPresent()) {
-            throw root.wrong("--before is only for a snapshot with recovery points; see holdfast snapshot list " + vm);
+            throw root.wrong("snapshot.beforeWithoutPoints", vm);
         }
         Optional<Dialogue> person =
                 options.yes() || session.json() ? Optional.empty() : Dialogue.here(session.terminal());

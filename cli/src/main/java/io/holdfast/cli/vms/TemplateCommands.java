@@ -35,7 +35,7 @@ public final class TemplateCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with templates: list, show, create, deploy, set, migrate or delete");
+        throw root.wrong("template.whatToDo");
     }
 
     @Command(name = "list", description = "All templates")
@@ -134,7 +134,7 @@ public final class TemplateCommands implements Runnable {
             @Mixin VmGuest guest,
             @Mixin ImageVmStart then) {
         if (guest.image != null) {
-            throw root.wrong("the VM gets the disks of the template; leave out --image");
+            throw root.wrong("template.withImage");
         }
         Session session = root.session();
         Api.Volume image = find(session, template);
@@ -187,7 +187,7 @@ public final class TemplateCommands implements Runnable {
             @Mixin TemplateDescription description) {
         Api.VolumeChange body = description.given().displayName(displayName).deprecated(deprecated);
         if (body.json().isEmpty()) {
-            throw root.wrong("say what to change; template set --help lists the settings");
+            throw root.wrong("template.whatToChange");
         }
         Session session = root.session();
         String path = ApiClient.path("volumes", find(session, template).id());
@@ -219,7 +219,7 @@ public final class TemplateCommands implements Runnable {
                     @Nullable
                     List<String> networks) {
         if ((templates == null) == (from == null)) {
-            throw root.wrong("name the templates, or select them with --in-cluster");
+            throw root.wrong("template.which");
         }
         Session session = root.session();
         List<Api.Volume> images = templates != null
@@ -282,7 +282,7 @@ public final class TemplateCommands implements Runnable {
                     new Problem(problem.status(), problem.title(), detail, problem.field(), "", problem.code()));
         }
         if (!image.template().exists()) {
-            throw root.wrong(template + " is not a template; see holdfast template list");
+            throw root.wrong("template.isNone", template);
         }
         return image;
     }

@@ -47,10 +47,10 @@ final class VmAdapter implements Callable<Integer> {
     public Integer call() {
         Holdfast root = parent.root;
         if (connect && disconnect) {
-            throw root.wrong("give --connect or --disconnect, not both");
+            throw root.wrong("vm.connectOrNot");
         }
         if (network == null && !connect && !disconnect) {
-            throw root.wrong("say what to change: --network, --disconnect or --connect");
+            throw root.wrong("vm.whatToChangeOfNic");
         }
         Session session = root.session();
         String vm = ApiClient.path("vms", name);
@@ -74,9 +74,6 @@ final class VmAdapter implements Callable<Integer> {
         }
         List<String> choices =
                 all.stream().map(nic -> nic.mac() + " (" + nic.network() + ")").toList();
-        throw root.wrong(
-                all.isEmpty()
-                        ? name + " has no network adapter; add one with vm plug --nic"
-                        : "say which network adapter: " + String.join(", ", choices));
+        throw all.isEmpty() ? root.wrong("vm.noNic", name) : root.wrong("vm.whichNic", String.join(", ", choices));
     }
 }

@@ -49,7 +49,7 @@ public final class VmClusterChange {
     /** Refuses the options that mean nothing without {@code --cluster}. */
     void requireUnused(Holdfast root) {
         if (datastore != null || !networks.isEmpty() || discardsMemory || guest != null) {
-            throw root.wrong("--datastore, --network, --guest and --discard-memory need --cluster");
+            throw root.wrong("vm.needsCluster");
         }
     }
 

@@ -49,8 +49,7 @@ public final class VmCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do with VMs: list, show, create, set, plug, unplug, nic, start, stop, reboot, schedule, reset, suspend, resume, fence, ended, release, console, guest, exec, copy, password, lend, disc, move, encrypt, export, accept or delete");
+        throw root.wrong("vm.whatToDo");
     }
 
     @Command(name = "list", description = "All VMs")
@@ -132,7 +131,7 @@ public final class VmCommands implements Runnable {
                     .initrd(initrd == null ? "" : initrd)
                     .commandLine(commandLine == null ? "" : commandLine));
         } else if (initrd != null || commandLine != null) {
-            throw root.wrong("--initrd and --command-line need --kernel");
+            throw root.wrong("vm.needsKernel");
         }
         body.restart(!noRestart).limits(limits.given());
         Session session = root.session();
@@ -177,7 +176,7 @@ public final class VmCommands implements Runnable {
         state.put(body);
         body.encrypted(encryption.given());
         if (guest.image != null) {
-            throw root.wrong("a clone has the disks of the other VM; leave out --image");
+            throw root.wrong("vm.cloneWithImage");
         }
         Session session = root.session();
         guest.put(root, session, body);
@@ -241,14 +240,14 @@ public final class VmCommands implements Runnable {
         body.setAll(description.given());
         body.setAll(settings.given());
         if (body.json().isEmpty()) {
-            throw root.wrong("say what to change; vm set --help lists the settings");
+            throw root.wrong("vm.whatToChange");
         }
         if (description.tags != null && selector.selects(root)) {
-            throw root.wrong("--tag would replace all tags of the selected VMs; use --add-tag or --remove-tag");
+            throw root.wrong("vm.tagForMany");
         }
         if ((all(names).size() > 1 || selector.selects(root))
                 && (newName != null || !body.displayName().isEmpty())) {
-            throw root.wrong("--name and --display-name are for one VM; name only one");
+            throw root.wrong("vm.nameForMany");
         }
         VmSet set = selector.select(root, names);
         Session session = set.session();
@@ -325,10 +324,10 @@ public final class VmCommands implements Runnable {
                 .toList();
         List<Api.Nic> newNics = all(nics).stream().map(VmCommands::nic).toList();
         if (newDisks.isEmpty() && newNics.isEmpty()) {
-            throw root.wrong("say what to add: --disk or --nic");
+            throw root.wrong("vm.whatToPlug");
         }
         if (replaces != null && newDisks.size() != 1) {
-            throw root.wrong("--replaces needs exactly one --disk");
+            throw root.wrong("vm.replacesOneDisk");
         } else if (replaces != null) {
             newDisks.getFirst().replaces(replaces);
         }
@@ -401,7 +400,7 @@ public final class VmCommands implements Runnable {
             @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "60", description = "For the proof (60)")
                     int seconds) {
         if (restart && later) {
-            throw root.wrong("--restart and --after-its-end together ask for nothing; leave one out");
+            throw root.wrong("vm.restartAfterEnd");
         }
         Session session = root.session();
         Api.FenceVmRequest order =
@@ -508,7 +507,7 @@ public final class VmCommands implements Runnable {
         }
         change.requireUnused(root);
         if (arguments.isEmpty()) {
-            throw root.wrong("name the VMs or select them, and give HOST last, or --cluster");
+            throw root.wrong("vm.whatToMove");
         }
         String host = arguments.getLast();
         VmSet set = selector.selectBeforeLast(root, arguments, "HOST");

@@ -72,18 +72,18 @@ final class VmGuest {
                 Api.Volume found = session.api().read(ApiClient.path("volumes", image), Api.Volume::new);
                 body.disks(List.of(new Api.NewDisk().datastore(found.datastore().id())));
             } else if (body.disks().getFirst().hasVolume()) {
-                throw root.wrong("--image makes a new disk: write the first --disk as DATASTORE:SIZE");
+                throw root.wrong("vm.imageNeedsNewDisk");
             }
             body.disks().getFirst().image(image);
         }
         if (address == null && (gateway != null || nameServers != null)) {
-            throw root.wrong("--gateway and --dns need --address");
+            throw root.wrong("vm.needsAddress");
         }
         body.allowTakenAddress(allowTaken ? true : null);
         Api.Customization custom = customization.given(root);
         if (customization.asked) {
             if (user != null || userData != null || keys != null) {
-                throw root.wrong("--user, --ssh-key and --user-data are for cloud-init; leave them or --customize out");
+                throw root.wrong("vm.cloudInitOrCustomize");
             }
             if (address != null) {
                 custom.network(new Api.Customization.Network()
@@ -95,12 +95,11 @@ final class VmGuest {
             return;
         }
         if (!custom.json().isEmpty()) {
-            throw root.wrong("--domain and the options for Windows need --customize");
+            throw root.wrong("vm.needsCustomize");
         }
         if (user == null && userData == null) {
             if (keys != null || hostName != null || address != null) {
-                throw root.wrong(
-                        "--ssh-key, --host-name and --address need --user, or --user-data; without cloud-init, add --customize");
+                throw root.wrong("vm.needsUser");
             }
             return;
         }
@@ -111,7 +110,7 @@ final class VmGuest {
             List<String> lines = new ArrayList<>();
             (keys == null ? List.<Path>of() : keys).forEach(key -> publicKeys(root, key, lines));
             if (lines.isEmpty()) {
-                throw root.wrong("--user needs --ssh-key FILE, for example ~/.ssh/id_ed25519.pub");
+                throw root.wrong("vm.needsSshKey");
             }
             guest.user(user).sshKeys(lines);
         }
@@ -152,7 +151,7 @@ final class VmGuest {
             return new String(key, Integer.BYTES, ByteBuffer.wrap(key).getInt(), StandardCharsets.US_ASCII) + " "
                     + base64;
         } catch (IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException damaged) {
-            throw root.wrong("the public key in " + file + " is damaged; save it again");
+            throw root.wrong("vm.damagedKey", file);
         }
     }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** Options that limit a VM's disks and network cards; those not given are not sent. */
 final class VmLimits {
@@ -37,11 +36,7 @@ final class VmLimits {
     static final class Rate implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            try {
-                return Bytes.ofRate(text);
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(wrong.getMessage());
-            }
+            return Bytes.ofRate(text);
         }
     }
 

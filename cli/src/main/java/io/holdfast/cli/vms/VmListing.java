@@ -65,7 +65,7 @@ final class VmListing {
 
     static void requireState(Holdfast root, String option, String state) {
         if (!List.of(STATES.split(", ", -1)).contains(state)) {
-            throw root.wrong(option + " is '" + state + "', but must be one of " + STATES);
+            throw root.wrong("vm.stateForm", option, state, STATES);
         }
     }
 

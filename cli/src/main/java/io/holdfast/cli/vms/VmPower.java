@@ -60,10 +60,10 @@ final class VmPower {
         /** The manager keeps the order, so it holds when this command has ended. */
         int run(Holdfast root, VmSelector selector) {
             if (force && (noKill || graceMillis != null)) {
-                throw root.wrong("--force kills at once: leave it out for --no-kill or --grace-millis");
+                throw root.wrong("vm.forceAndGrace");
             }
             if (kill && noKill) {
-                throw root.wrong("--kill and --no-kill contradict each other: leave one out");
+                throw root.wrong("vm.killOrNot");
             }
             VmSet set = selector.select(root, names);
             set.sortByStartOrder(true);
@@ -94,7 +94,7 @@ final class VmPower {
 
         int run(Holdfast root, VmSelector selector) {
             if (noWait && selector.waits) {
-                throw root.wrong("--wait and --no-wait contradict each other: leave one out");
+                throw root.wrong("vm.waitOrNot");
             }
             selector.waits = !noWait;
             JsonNode body = new Api.RestartVmRequest()

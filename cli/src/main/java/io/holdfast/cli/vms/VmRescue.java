@@ -109,8 +109,7 @@ final class VmRescue {
             Matcher source = IN_GUEST.matcher(from);
             Matcher target = IN_GUEST.matcher(to);
             if (source.matches() == target.matches()) {
-                throw root.wrong(
-                        "write one of the two files as VM:PATH, such as web1:/etc/fstab; for a whole VM see vm clone");
+                throw root.wrong("vm.copyForm");
             }
             Session session = root.session();
             try {
@@ -120,7 +119,7 @@ final class VmRescue {
                     download(session, source.group(1), source.group(2));
                 }
             } catch (IOException e) {
-                throw root.wrong("can't copy " + from + " to " + to + ": " + e);
+                throw root.wrong("vm.copyFailed", from, to, e);
             }
             return session.removed("vm.fileCopied", from, to);
         }
@@ -128,7 +127,7 @@ final class VmRescue {
         private void upload(Session session, String vm, String path) throws IOException {
             Path file = Path.of(from);
             if (!Files.isRegularFile(file)) {
-                throw parent.root.wrong(from + " is no file");
+                throw parent.root.wrong("file.isNone", from);
             }
             try (InputStream content = Files.newInputStream(file)) {
                 String whole = path.matches(".*[/\\\\]") ? path + file.getFileName() : path;
@@ -142,7 +141,7 @@ final class VmRescue {
             Path file = Files.isDirectory(named) ? named.resolve(path.replaceFirst(".*[/\\\\]", "")) : named;
             boolean replaces = Files.exists(file);
             if (replaces && !replace) {
-                throw parent.root.wrong(file + " exists; name a new file, or add --replace");
+                throw parent.root.wrong("file.existsUnlessReplaced", file);
             }
             try (InputStream content = session.api().download(address(vm, path)).body()) {
                 byte[] bytes = content.readAllBytes();
@@ -174,7 +173,7 @@ final class VmRescue {
         @Override
         public Integer call() throws IOException {
             Session session = parent.root.session();
-            String password = LoginCommand.ask(session.words().of("login.password", user), true);
+            String password = LoginCommand.ask(parent.root, session.words().of("login.password", user), true);
             var body = new Api.SetGuestPasswordRequest().user(user).password(password);
             String _ = session.api().put(ApiClient.path("vms", name, "guest", "password"), body.json());
             return session.removed("vm.passwordSet", name, user);
@@ -203,7 +202,7 @@ final class VmRescue {
         public Integer call() {
             Holdfast root = parent.root;
             if (back == (borrower != null)) {
-                throw root.wrong("give either --to VM or --back");
+                throw root.wrong("vm.lendOrBack");
             }
             Session session = root.session();
             if (borrower != null) {
@@ -228,7 +227,7 @@ final class VmRescue {
             return owner.lentDisks().stream()
                     .filter(lent -> lent.id().equals(disk))
                     .findFirst()
-                    .orElseThrow(() -> parent.root.wrong(name + " has not lent " + disk + "; see vm show"));
+                    .orElseThrow(() -> parent.root.wrong("vm.notLent", name, disk));
         }
     }
 }

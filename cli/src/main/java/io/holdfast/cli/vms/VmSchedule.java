@@ -34,7 +34,7 @@ final class VmSchedule {
 
     int write(Holdfast root, String vm) {
         if (off != (start + stop).isEmpty()) {
-            throw root.wrong("name a time with --start or --stop, or remove the schedule with --off");
+            throw root.wrong("vm.whichSchedule");
         }
         List<String> chosen = new ArrayList<>();
         for (String range : days.toLowerCase(Locale.ROOT).split(",", -1)) {
@@ -61,7 +61,7 @@ final class VmSchedule {
         return IntStream.range(0, WEEK.size())
                 .filter(day -> word.length() >= 3 && WEEK.get(day).startsWith(word))
                 .findFirst()
-                .orElseThrow(() -> root.wrong("--days has '" + word + "', which is no day; write mon-fri or sat,sun"));
+                .orElseThrow(() -> root.wrong("vm.dayForm", word));
     }
 
     /** Empty for a VM without a schedule. */

@@ -58,10 +58,10 @@ public final class VmSelector {
         Map<String, String> query = buildQuery(root);
         boolean named = names != null && !names.isEmpty();
         if (named && !query.isEmpty()) {
-            throw root.wrong("name the VMs or select them with options, but not both");
+            throw root.wrong("vm.namedAndSelected");
         }
         if (!named && query.isEmpty()) {
-            throw root.wrong("name the VMs, or select them: --with-tag, --in-folder, --on-host, --on-datastore");
+            throw root.wrong("vm.noneNamed");
         }
         Session session = root.session();
         if (names != null && named) {
@@ -80,7 +80,7 @@ public final class VmSelector {
     /** The same for a command whose last argument is no VM, but what the usage calls {@code label}. */
     VmSet selectBeforeLast(Holdfast root, List<String> arguments, String label) {
         if (arguments.size() == 1 && !selects(root)) {
-            throw root.wrong("name the VMs or select them, and give " + label + " last");
+            throw root.wrong("vm.lastMissing", label);
         }
         return select(root, arguments.subList(0, arguments.size() - 1));
     }
@@ -111,7 +111,7 @@ public final class VmSelector {
     private static void put(
             Holdfast root, Map<String, String> query, String option, String parameter, @Nullable String value) {
         if (value != null && value.isBlank()) {
-            throw root.wrong(option + " is empty; give it a value, or leave it out");
+            throw root.wrong("option.empty", option);
         } else if (value != null) {
             query.put(parameter, value);
         }

@@ -3,6 +3,7 @@ package io.holdfast.cli.vms;
 import io.holdfast.api.Api;
 import io.holdfast.api.ApiRequests;
 import io.holdfast.api.VmOption;
+import io.holdfast.cli.output.Malformed;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +13,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /** The plain fields of a VM, for {@code vm create} and {@code vm set}; those not given are not sent. */
 final class VmSettings {
@@ -123,7 +123,7 @@ final class VmSettings {
         @Override
         public Integer convert(String text) {
             if (!text.matches("\\d{1,3}(\\.\\d{1,3})?")) {
-                throw new TypeConversionException("write a number of cores, such as 2 or 0.5");
+                throw new Malformed("vm.coresForm");
             }
             return new BigDecimal(text).movePointRight(3).intValueExact();
         }

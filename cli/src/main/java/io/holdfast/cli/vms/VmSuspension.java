@@ -68,7 +68,7 @@ abstract class VmSuspension implements Callable<Integer> {
                                 .read(ApiClient.path("vms", name), Api.Vm::new)
                                 .suspended();
                         if (!suspended && !names.isEmpty()) {
-                            throw root().wrong(name + " is not suspended; to boot it, use vm start");
+                            throw root().wrong("vm.notSuspended", name);
                         }
                         return suspended;
                     },

@@ -8,7 +8,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** Options that make a guest fast or large; those not given are not sent. */
 class VmTuning {
@@ -43,11 +42,7 @@ class VmTuning {
     static final class Size implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            try {
-                return text.equals("0") ? 0 : Bytes.ofDevice(text);
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(wrong.getMessage());
-            }
+            return text.equals("0") ? 0 : Bytes.ofDevice(text);
         }
     }
 

@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ApiClient;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
 import io.holdfast.cli.command.Session;
+import io.holdfast.cli.output.Failure;
 import io.holdfast.cli.output.Progress;
 import java.io.File;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public final class ApplianceFiles implements AutoCloseable {
         List<String> names = new ArrayList<>();
         collect(folder, "", SUBFOLDER_LEVELS, names);
         if (names.isEmpty()) {
-            throw new IOException("there is no file in " + folder);
+            throw new Failure("file.emptyFolder", folder);
         }
         return names;
     }
@@ -159,7 +160,7 @@ public final class ApplianceFiles implements AutoCloseable {
         for (Api.FileStretch piece : pieces) {
             Path file = file(piece.file());
             if (file == null) {
-                throw new IOException("the file " + piece.file() + " has gone");
+                throw new Failure("file.gone", piece.file());
             }
             found.add(new JoinedFiles.Piece(file, piece.offset(), piece.length()));
         }
@@ -188,7 +189,7 @@ public final class ApplianceFiles implements AutoCloseable {
                     .start();
             String said = new String(tar.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
             if (tar.onExit().join().exitValue() != 0) {
-                throw new IOException(archive + " can't be unpacked into " + temporary + " (TMPDIR): " + said);
+                throw new Failure("file.notUnpacked", archive, temporary, said);
             }
             step.done();
         }

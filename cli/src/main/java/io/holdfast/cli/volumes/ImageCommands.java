@@ -22,7 +22,7 @@ public final class ImageCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong("say what to do with images: list, upload, download, set or delete");
+        throw root.wrong("image.whatToDo");
     }
 
     @Command(name = "list", description = "All images, and which VMs have them in their drives")

@@ -1,5 +1,6 @@
 package io.holdfast.cli.volumes;
 
+import io.holdfast.cli.output.Failure;
 import io.holdfast.protocol.disk.PageCache;
 import io.holdfast.protocol.disk.Zeros;
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class SparseFile {
         try {
             flush.join();
         } catch (CompletionException failure) {
-            throw new IOException("the file can't be written to its disk", failure);
+            throw new Failure(failure, "file.notWritten");
         }
     }
 }

@@ -8,6 +8,7 @@ import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.ListFormat;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.output.Bytes;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.tasks.TaskCommands;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,8 +32,7 @@ public final class VolumeCommands implements Runnable {
 
     @Override
     public void run() {
-        throw root.wrong(
-                "say what to do with volumes: list, show, create, copy, migrate, resize, upload, download, delete or delete-snapshots");
+        throw root.wrong("volume.whatToDo");
     }
 
     @Command(name = "list", description = "All disks and ISOs that Holdfast has made, and which VMs have them")
@@ -60,7 +60,7 @@ public final class VolumeCommands implements Runnable {
         try {
             bytes = Bytes.ofDevice(size);
         } catch (IllegalArgumentException wrong) {
-            throw root.wrong("SIZE: " + wrong.getMessage());
+            throw root.wrong("about", "SIZE", Sentence.reason(wrong));
         }
         Session session = root.session();
         Api.NewVolume body = new Api.NewVolume()
@@ -146,7 +146,7 @@ public final class VolumeCommands implements Runnable {
         Boolean discard = discardMemory ? true : null;
         if (disk == null) {
             if (named != null) {
-                throw root.wrong("--name needs a VM and its DISK; any other volume keeps its name");
+                throw root.wrong("volume.nameAlone");
             }
             String answer = session.api()
                     .post(
@@ -185,7 +185,7 @@ public final class VolumeCommands implements Runnable {
         try {
             bytes = Bytes.ofDevice(size);
         } catch (IllegalArgumentException wrong) {
-            throw root.wrong("SIZE: " + wrong.getMessage());
+            throw root.wrong("about", "SIZE", Sentence.reason(wrong));
         }
         Session session = root.session();
         String answer = session.api()

@@ -15,6 +15,7 @@ import io.holdfast.cli.output.Bytes;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.NameOrder;
 import io.holdfast.cli.output.Progress;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Table;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -150,7 +151,7 @@ public record VolumeWork(Holdfast root) {
 
     private void requireNew(Path file) {
         if (Files.exists(file)) {
-            throw root.wrong("there is a file " + file + " already; choose another name");
+            throw root.wrong("file.taken", file);
         }
         SavedFile.requireNew(root, file);
     }
@@ -170,7 +171,7 @@ public record VolumeWork(Holdfast root) {
                 SparseFile.save(content, part);
             } catch (IOException brokenOff) {
                 throw new IOException(
-                        session.words().of("volume.brokeOff", name, String.valueOf(brokenOff.getMessage())), brokenOff);
+                        session.words().of("volume.brokeOff", name, Sentence.reason(brokenOff)), brokenOff);
             }
             Files.move(part, file);
             step.done();
@@ -229,10 +230,10 @@ public record VolumeWork(Holdfast root) {
 
     void requireReadable(Path file) {
         if (!Files.isRegularFile(file)) {
-            throw root.wrong("there is no file " + file);
+            throw root.wrong("file.missing", file);
         }
         if (!Files.isReadable(file)) {
-            throw root.wrong("you may not read the file " + file);
+            throw root.wrong("file.closed", file);
         }
     }
 
@@ -256,7 +257,7 @@ public record VolumeWork(Holdfast root) {
                 return send(session, files.content(disk), store, called, kind);
             }
             if (disk.pieces().stream().anyMatch(piece -> !file.endsWith(piece.file()))) {
-                throw root.wrong("the disk " + file + " has its data in other files too; leave --checksum out");
+                throw root.wrong("volume.checksumOfParts", file);
             }
             return send(session, Content.of(file, checksum), store, called, kind);
         }
@@ -265,8 +266,7 @@ public record VolumeWork(Holdfast root) {
     /** A host would refuse it only after the upload. */
     public void requireEncryptable(Api.ApplianceDisk disk, boolean encrypted) {
         if (encrypted && disk.plainOnly()) {
-            throw root.wrong(disk.file() + " would lie on the storage in plain text while it is unpacked;"
-                    + " unpack it or convert it to one file first, or use vm encrypt afterwards");
+            throw root.wrong("volume.plainWhileUnpacked", disk.file());
         }
     }
 
@@ -362,14 +362,13 @@ public record VolumeWork(Holdfast root) {
                 session.api().read("/datastores", Api.ListDatastoresAnswer::new).items()) {
             if (datastore.sharedPath().exists() || datastore.hasCeph() || datastore.hasSan()) {
                 if (!found.isEmpty()) {
-                    throw root.wrong("several datastores take volumes; choose one with --datastore");
+                    throw root.wrong("volume.whichDatastore");
                 }
                 found = datastore.name();
             }
         }
         if (found.isEmpty()) {
-            throw root.wrong(
-                    "no datastore takes volumes; add NFS, a shared directory, a SAN or a Ceph pool with datastore add. Among several, choose one with --datastore");
+            throw root.wrong("volume.noDatastore");
         }
         return found;
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.cli.client.ApiException;
 import io.holdfast.cli.client.Json;
+import io.holdfast.cli.output.Words;
 import io.holdfast.protocol.join.JoinCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,7 +56,7 @@ class JoinDeskTest {
     }
 
     private JoinLink link(JoinCode code) {
-        return new JoinLink("127.0.0.1", desk.port(), code);
+        return new JoinLink("127.0.0.1", desk.port(), code, new Words("en"));
     }
 
     private static JsonNode host(String name) {
@@ -84,6 +85,14 @@ class JoinDeskTest {
         link(desk.code()).admit(host("server2"));
 
         assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void aRefusalIsInTheLanguageOfTheServerThatJoins() {
+        JoinCode old = new JoinCode("0123456789abcdef", desk.code().fingerprint());
+        JoinLink link = new JoinLink("127.0.0.1", desk.port(), old, new Words("zh"));
+
+        assertThatThrownBy(() -> link.admit(host("server2"))).hasMessage("加入码有误或已失效");
     }
 
     /** Somebody in between gets neither the token nor keys. */

@@ -1,0 +1,42 @@
+package io.holdfast.cli.output;
+
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A text whose language is chosen where it is shown. It may be an argument of another one, and of {@link Words#of}.
+ *
+ * @param key in the files of words
+ */
+public record Sentence(String key, List<Object> arguments) {
+
+    /** An exception that can tell its reason in either language. Its message is the English one. */
+    public interface Carrier {
+        Sentence sentence();
+    }
+
+    public static Sentence of(String key, Object... arguments) {
+        return new Sentence(key, Arrays.asList(arguments));
+    }
+
+    /** What the failure says. That of a library or of another program stays as it is. */
+    public static Sentence reason(Throwable failure) {
+        if (failure instanceof Carrier own) {
+            return own.sentence();
+        }
+        if (failure instanceof UncheckedIOException && failure.getCause() instanceof Carrier own) {
+            return own.sentence();
+        }
+        return of("asWorded", Objects.requireNonNullElseGet(failure.getMessage(), failure::toString));
+    }
+
+    public String in(Words words) {
+        return words.of(key, arguments.toArray());
+    }
+
+    String english() {
+        return in(new Words("en"));
+    }
+}
