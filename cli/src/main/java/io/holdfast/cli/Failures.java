@@ -15,7 +15,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 
@@ -33,18 +32,20 @@ final class Failures {
     }
 
     int wrongUsage(ParameterException wrong, String[] arguments) {
-        Words words = typedLanguage(List.of(arguments)).map(Words::new).orElseGet(root::words);
+        Words words = typedLanguage(List.of(arguments), root);
         err.line("holdfast: " + UsageAdvice.message(wrong, words));
         err.line(UsageAdvice.advice(wrong, words));
         return ExitCode.USAGE;
     }
 
     /** The parser stops at the first mistake, which may stand before --language. */
-    private static Optional<String> typedLanguage(List<String> arguments) {
+    static Words typedLanguage(List<String> arguments, Holdfast root) {
         return Stream.of("en", "zh")
                 .filter(language -> arguments.contains("--language=" + language)
                         || Collections.indexOfSubList(arguments, List.of("--language", language)) >= 0)
-                .findFirst();
+                .findFirst()
+                .map(Words::new)
+                .orElseGet(root::words);
     }
 
     int failed(Exception failure) {

@@ -46,7 +46,9 @@ import io.holdfast.cli.monitoring.VerifyCommand;
 import io.holdfast.cli.network.HostNetworkCommands;
 import io.holdfast.cli.network.PortGroupCommands;
 import io.holdfast.cli.network.SwitchCommands;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.cli.output.Words;
 import io.holdfast.cli.pair.ArbiterCommands;
 import io.holdfast.cli.pair.HaCommands;
 import io.holdfast.cli.pair.SpareCommands;
@@ -131,7 +133,8 @@ public final class Main {
             arguments = ArgumentFiles.expanded(
                     List.of(typed), named -> commandLine(new Holdfast(terminal, environment), named));
         } catch (IOException unreadable) {
-            Terminal.plain(err).line("holdfast: " + unreadable.getMessage());
+            Words words = Failures.typedLanguage(List.of(typed), new Holdfast(terminal, environment));
+            Terminal.plain(err).line("holdfast: " + Sentence.reason(unreadable).in(words));
             return ExitCode.USAGE;
         }
         Holdfast root = new Holdfast(terminal, environment);

@@ -3,9 +3,14 @@ package io.holdfast.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.cli.client.ExitCode;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +58,13 @@ class ChineseFailuresTest {
 
         assertThat(Run.with(chinese, "vm", "list", "--language", "de").err()).contains("只支持 en 和 zh");
         assertThat(Run.with(chinese, "vm", "set", "a", "--notes").err()).contains("选项 '--notes'", "缺少值");
+    }
+
+    @Test
+    void aFileInGbkIsRefusedInChinese(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("a.txt"), "--notes 财务", Charset.forName("GBK"));
+
+        assertThat(Run.of(server, "vm set a @" + file + " --language zh").err()).contains("a.txt", "请另存为 UTF-8");
     }
 
     @Test

@@ -145,7 +145,7 @@ public final class Holdfast implements Runnable {
         } catch (AccessDeniedException closed) {
             throw wrong("file.closed", file);
         } catch (IOException unreadable) {
-            throw wrong("the file " + file + " can't be read: " + unreadable.getMessage());
+            throw wrong("file.unreadable", file, Sentence.reason(unreadable));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.holdfast.cli.output;
 
+import io.holdfast.protocol.text.SavedText;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +29,15 @@ public record Sentence(String key, List<Object> arguments) {
         }
         if (failure instanceof UncheckedIOException && failure.getCause() instanceof Carrier own) {
             return own.sentence();
+        }
+        if (failure instanceof SavedText.Unreadable text) {
+            return switch (text.kind()) {
+                case TOO_LARGE -> of("text.tooLarge", text.file());
+                case OTHER_ENCODING -> of("text.otherEncoding", text.file());
+                case DER_CERTIFICATE -> of("text.derCertificate", text.file());
+                case DER_KEY -> of("text.derKey", text.file());
+                case PKCS12 -> of("text.pkcs12", text.file());
+            };
         }
         return of("asWorded", Objects.requireNonNullElseGet(failure.getMessage(), failure::toString));
     }

@@ -22,9 +22,6 @@ class FailureWordsTest {
     private static final Pattern SENTENCE = Pattern.compile("[a-z]{2} [a-z]{2}");
     private static final String WITH_KEY = "(?:[.]wrong|throw wrong|Sentence[.]of|new Failure|new Malformed)";
 
-    /** Its reason is worded by the module protocol. */
-    private static final String SAVED_TEXT = "\"the file \" + file + \" can't be read: \"";
-
     private final Words english = new Words("en");
     private final Words chinese = new Words("zh");
 
@@ -72,8 +69,7 @@ class FailureWordsTest {
     }
 
     private static boolean hasSentence(String code) {
-        return !code.startsWith(SAVED_TEXT)
-                && TOKEN.matcher(code)
+        return TOKEN.matcher(code)
                         .results()
                         .anyMatch(token -> SENTENCE.matcher(token.group()).find());
     }
@@ -82,7 +78,7 @@ class FailureWordsTest {
         // A cause may stand before the key.
         int at = arguments.size() > 1 && arguments.getFirst().matches("\\w+") ? 1 : 0;
         String first = arguments.get(at);
-        if (first.startsWith(SAVED_TEXT) || first.equals("arguments") || first.matches("\"\\w+[.]\" [+] key")) {
+        if (first.equals("arguments") || first.matches("\"\\w+[.]\" [+] key")) {
             return true;
         }
         String key = first.replaceAll("^\"|\"$", "");

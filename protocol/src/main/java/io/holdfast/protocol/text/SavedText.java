@@ -59,11 +59,17 @@ public final class SavedText {
             }
         }
 
+        private final String file;
         private final Kind kind;
 
         private Unreadable(Path file, Kind kind) {
             super(file + " " + kind.words);
+            this.file = file.toString();
             this.kind = kind;
+        }
+
+        public String file() {
+            return file;
         }
 
         public Kind kind() {
