@@ -35,6 +35,8 @@ public final class GuestAnnouncer implements Runnable {
     private final Supplier<Set<String>> names;
     private final Function<String, Set<String>> vmsOfBridge;
     private final Executor workers;
+    /** By bridge, at the last look. */
+    private final Map<String, String> paths = new HashMap<>();
 
     /** A QEMU that does not answer takes only one worker. */
     private final Set<String> asked = ConcurrentHashMap.newKeySet();
@@ -61,23 +63,26 @@ public final class GuestAnnouncer implements Runnable {
     public void run() {
         NetworkEvents events = new NetworkEvents();
         events.watchLinks(() -> {});
-        Map<String, String> paths = new HashMap<>();
         try {
             while (true) {
-                for (String bridge : names.get()) {
-                    try {
-                        String path = bridges.activePath(bridge);
-                        if (paths.put(bridge, path) instanceof String before && !before.equals(path)) {
-                            vmsOfBridge.apply(bridge).forEach(this::announceSoon);
-                        }
-                    } catch (IllegalArgumentException unreadable) {
-                        LOG.debug("bridge {} can't be read", bridge, unreadable);
-                    }
-                }
+                look();
                 boolean _ = events.await(LOOK_NANOS);
             }
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    void look() {
+        for (String bridge : names.get()) {
+            try {
+                String path = bridges.activePath(bridge);
+                if (paths.put(bridge, path) instanceof String before && !before.equals(path)) {
+                    vmsOfBridge.apply(bridge).forEach(this::announceSoon);
+                }
+            } catch (IllegalArgumentException unreadable) {
+                LOG.debug("bridge {} can't be read", bridge, unreadable);
+            }
         }
     }
 
