@@ -302,6 +302,7 @@ public final class Manager implements AutoCloseable {
                 setup,
                 workers,
                 () -> clusters.states().forEach(leading::tellAgents)));
+        arbiter.follow(healer::roster);
         configurations.follow(healer::roster);
         agents = world.agentLink()
                 .open(authority, ManagerNames.of(settings.agents(), settings.advertise()), settings.agents(), router);

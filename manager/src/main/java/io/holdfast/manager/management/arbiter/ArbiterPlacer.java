@@ -11,6 +11,7 @@ import io.holdfast.core.arbiter.ArbiterCandidate;
 import io.holdfast.core.arbiter.ArbiterPlacement;
 import io.holdfast.core.arbiter.ArbiterPlacement.Cause;
 import io.holdfast.core.arbiter.ArbiterRule;
+import io.holdfast.core.healing.Roster;
 import io.holdfast.core.health.Degradation;
 import io.holdfast.core.health.HostHealth;
 import io.holdfast.core.health.Verdict;
@@ -69,6 +70,7 @@ public final class ArbiterPlacer {
     private volatile long loadedEpoch = NOT_LOADED;
     private volatile @Nullable ArbiterPlacement placement;
     private volatile boolean stuck;
+    private volatile Supplier<Roster> roster = () -> Roster.EMPTY;
 
     /**
      * What it works on.
@@ -113,6 +115,11 @@ public final class ArbiterPlacer {
     /** Nothing happens before {@link #start}. */
     public ArbiterPlacer(Parts parts) {
         this.parts = parts;
+    }
+
+    /** The roster's keeper is made after this placer, which it needs. */
+    public void follow(Supplier<Roster> present) {
+        roster = present;
     }
 
     public void start(Workers workers) {
@@ -211,12 +218,14 @@ public final class ArbiterPlacer {
 
     private ArbiterRule.Seen seen() {
         Votes votes = votes();
+        // A newcomer votes before any supervisor lists it. That must not pass for the arbiter's own machine.
+        boolean joins = roster.get().replacement() != null;
         return new ArbiterRule.Seen(
                 parts.clock().get().monotonicNanos(),
                 parts.leadership().pair(),
                 !parts.leadership().pair() && parts.settingUp().getAsBoolean(),
                 votes.bothPrimary(),
-                votes.members(),
+                joins ? Math.min(votes.members(), ALL_VOTES) : votes.members(),
                 candidates());
     }
 

@@ -16,6 +16,7 @@ import io.holdfast.core.arbiter.ArbiterPlacement;
 import io.holdfast.core.arbiter.ArbiterPlacement.Cause;
 import io.holdfast.core.arbiter.ArbiterRule;
 import io.holdfast.core.decision.Core;
+import io.holdfast.core.healing.Roster;
 import io.holdfast.core.health.Hello;
 import io.holdfast.core.health.Report;
 import io.holdfast.core.health.Watchdog;
@@ -323,6 +324,23 @@ class ArbiterPlacerTest {
                 .isEmpty();
         assertThat(Objects.requireNonNull(placer.told(leader.epoch)).getGeneration())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void theVoteOfANodeThatIsBeingAddedDoesNotEndTheArbiterThatStandsIn() {
+        members = 2;
+        look(20);
+        Roster.Spare spare = new Roster.Spare("host3", "10.0.1.3", null, "", true);
+        placer.follow(() ->
+                new Roster(180, List.of(spare), List.of(), List.of(), new Roster.Replacement("a", "", spare, false)));
+        members = 4;
+        look(100);
+        assertThat(Objects.requireNonNull(placer.told(leader.epoch)).getHostId())
+                .isEqualTo("h1");
+
+        placer.follow(() -> Roster.EMPTY);
+        look(8);
+        assertThat(ledger.arbiter().orElseThrow().atHome()).isTrue();
     }
 
     @Test
