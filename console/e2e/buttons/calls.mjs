@@ -44,7 +44,7 @@ const untyped = {
   client: [],
   manual: [],
   upload: ["upload PUT /volumes/{volume}/content"],
-  VsphereRules: ["VsphereRules PATCH /clusters/{cluster}/policy"],
+  VsphereRules: ["VsphereRules PATCH /vms/{vm}"],
 };
 
 export const advice = `Every call that writes needs a trial that presses its button. Add to a file in console/e2e/buttons/trials:

@@ -10,11 +10,12 @@ async function refusalOf({
   method,
   path,
   body,
+  onlyNew,
 }: NonNullable<Schemas["VsphereSetting"]["request"]>): Promise<string | null> {
   const answer = await ask(
     new Request(location.origin + apiBase + path, {
       method,
-      headers: { "Content-Type": "application/json" },
+      headers: { "Content-Type": "application/json", ...(onlyNew ? { "If-None-Match": "*" } : {}) },
       body: JSON.stringify(body),
     }),
   );
@@ -42,7 +43,7 @@ export function VsphereRules({ login }: { login: Login }) {
   const apply = useMutation({
     mutationFn: async () => {
       for (const { key, request } of plan.data ?? []) {
-        if (!request) continue;
+        if (!request || results[key] === null) continue;
         const refusal = await refusalOf(request);
         setResults((former) => ({ ...former, [key]: refusal }));
       }

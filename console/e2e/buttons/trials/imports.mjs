@@ -144,7 +144,7 @@ export async function importFromVsphere({ person, manager, scene }) {
   await person.tab("imports.rules");
   await person.enter(person.field("imports.names", page), "DC0_C0_RP0_VM0=old-shop");
   await person.press("VsphereRules POST /vsphere/rules/preview", person.button("imports.compare"));
-  await person.press("VsphereRules PATCH /clusters/{cluster}/policy", person.confirmed(person.button("imports.apply")));
+  await person.press("VsphereRules PATCH /vms/{vm}", person.confirmed(person.button("imports.apply")));
   await person.button("imports.apply").waitFor();
   await manager.until("/vms/old-shop", (vm) => JSON.stringify(vm).includes('"priority":"highest"'));
   assert.deepEqual(await page.locator(".ant-tabs td .text-fault:not(:empty)").allTextContents(), []);

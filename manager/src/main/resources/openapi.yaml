@@ -5506,7 +5506,7 @@ components:
         name: {type: string}
         vsphere: {type: string}
         holdfast: {type: string, description: 'What it becomes, or why it is left out'}
-        request: {type: object, description: Send this to apply the setting, required: [method, path, body], properties: {method: {type: string, enum: [PUT, PATCH]}, path: {type: string}, body: {type: object, additionalProperties: true}}}
+        request: {type: object, description: Send this to apply the setting, required: [method, path, body], properties: {method: {type: string, enum: [PUT, PATCH]}, path: {type: string}, onlyNew: {type: boolean, description: 'Send it with `If-None-Match: *`'}, body: {type: object, additionalProperties: true}}}
     VirtioWin: {type: string, description: 'Name or id of the image virtio-win.iso, from which Windows gets its drivers'}
     UploadedVm:
       allOf:

@@ -25,7 +25,8 @@ public final class RecordedServer implements AutoCloseable {
     private static final int NO_CONTENT = 204;
 
     /** One request as it came: method and path, query, body and the headers that matter. */
-    public record Request(String what, String query, String body, String language, String idempotencyKey) {}
+    public record Request(
+            String what, String query, String body, String language, String idempotencyKey, String ifNoneMatch) {}
 
     private record Answer(int status, String body) {}
 
@@ -110,7 +111,8 @@ public final class RecordedServer implements AutoCloseable {
                 Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""),
                 body,
                 header(exchange, "Accept-Language"),
-                header(exchange, "Idempotency-Key")));
+                header(exchange, "Idempotency-Key"),
+                header(exchange, "If-None-Match")));
         Answer once = earlier.getOrDefault(what, new ArrayDeque<>()).poll();
         Answer answer = once != null
                 ? once

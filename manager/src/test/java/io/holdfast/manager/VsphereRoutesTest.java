@@ -109,7 +109,73 @@ class VsphereRoutesTest {
 
     @Test
     void twoVmsOfOneNameGiveTheirSettingsToNone() {
-        assertThat(writes(rules(login(), "RP0_VM0=vm1", "RP0_VM2=vm1"))).containsExactly(WRITES.getFirst());
+        assertThat(writes(rules(login(), "RP0_VM0=vm1", "RP0_VM2=vm1"))).isEmpty();
+    }
+
+    @Test
+    void theIsolationResponseIsSetForEachVmWhereOtherVmsWouldGetItToo() {
+        assertThat(writes(rules(login(), "RP0_VM0=vm1", "RP0_VM1=vm2")))
+                .filteredOn(write -> write.contains("/policy"))
+                .containsExactly(
+                        "PATCH /vms/1/policy {\"actions\":{\"fault-ok-ok\":\"keep\"}}",
+                        "PATCH /vms/2/policy {\"actions\":{\"fault-ok-ok\":\"stop-and-restart\"}}");
+    }
+
+    /** The line of the rule "spread", which separates the simulator's VMs 0, 1 and 3. */
+    private JsonNode spread(String... names) {
+        return rules(login(), names)
+                .path("items")
+                .valueStream()
+                .filter(line ->
+                        line.has("request") && line.path("name").asText().equals("spread"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String apply(JsonNode line) {
+        String path = line.at("/request/path").asText();
+        // Two hosts can't keep three VMs strictly apart.
+        String body = line.at("/request/body").toString().replace("true", "false");
+        RestClient.Answer answer = manager.send("PUT", path, body);
+        assertThat(answer.status()).as("%s", answer.body()).isEqualTo(200);
+        return path;
+    }
+
+    @Test
+    void aRuleOfAnotherSourceClusterIsNotReplacedAndALaterWaveExtendsItsOwn() {
+        List<String> others = List.of("dc3", "dc4", "dc5");
+        for (String name : others) {
+            RestClient.Answer added = manager.post("/vms", """
+                    {"name": "%s", "cpuCores": 1, "memoryBytes": 67108864,
+                     "disks": [{"datastore": "shared", "volume": "%s.img", "sizeBytes": 1048576}]}""".formatted(name, name));
+            assertThat(added.status()).as("%s", added.body()).isEqualTo(201);
+        }
+        try {
+            String first = apply(spread("RP0_VM0=vm1", "RP0_VM1=vm2"));
+            JsonNode line = spread("RP0_VM0=dc3", "RP0_VM1=dc4");
+            String second = apply(line);
+
+            assertThat(manager.get(first).body().path("vms").findValuesAsText("name"))
+                    .containsExactly("vm1", "vm2");
+            assertThat(line.path("holdfast").asText()).contains(second.replaceFirst(".*/", ""));
+            assertThat(line.at("/request/onlyNew").asBoolean()).isTrue();
+            assertThat(spread("RP0_VM0=vm1", "RP0_VM1=vm2", "RP0_VM3=vm3")
+                            .at("/request/path")
+                            .asText())
+                    .isEqualTo(first);
+
+            manager.send("DELETE", first, null);
+            JsonNode later = spread("RP0_VM0=dc3", "RP0_VM1=dc4", "RP0_VM3=dc5");
+            assertThat(later.at("/request/onlyNew").asBoolean()).isFalse();
+            assertThat(apply(later)).isEqualTo(second);
+        } finally {
+            String rules = "/clusters/default/rules";
+            manager.get(rules)
+                    .items()
+                    .forEach(rule -> manager.send(
+                            "DELETE", rules + "/" + rule.path("name").asText(), null));
+            others.forEach(name -> manager.send("DELETE", "/vms/" + name, null));
+        }
     }
 
     @Test

@@ -148,7 +148,9 @@ final class VsphereImport implements Callable<Integer> {
     }
 
     private static void send(ApiClient api, Api.VsphereSetting.@Nullable Request write) {
-        if (write != null && write.method().equals("PUT")) {
+        if (write != null && write.onlyNew()) {
+            api.putNew(write.path(), write.body());
+        } else if (write != null && write.method().equals("PUT")) {
             api.put(write.path(), write.body());
         } else if (write != null) {
             api.patch(write.path(), write.body());

@@ -32,7 +32,8 @@ class VsphereImportTest {
         manager.text("POST /vsphere/rules/preview", 200, """
                 {"items": [{"name": "old", "vsphere": "enabled=false", "holdfast": "left out"},
                  {"name": "spread", "request":
-                  {"method": "PUT", "path": "/clusters/default/rules/vsphere-spread", "body": {"kind": "apart"}}},
+                  {"method": "PUT", "path": "/clusters/default/rules/vsphere-spread", "onlyNew": true,
+                   "body": {"kind": "apart"}}},
                  {"name": "db", "request": {"method": "PATCH", "path": "/vms/1", "body": {}}}]}""");
         WRITES.forEach(write -> manager.text(write.substring(0, write.indexOf(" {")), 200, "{}"));
         manager.text("POST /imports", 202, JOB)
@@ -69,6 +70,11 @@ class VsphereImportTest {
     void appliesAllOfItAfterAYes() {
         Run run = run("vsphere --yes");
         assertThat(writes()).as(run.err()).isEqualTo(WRITES);
+        assertThat(manager.requests())
+                .as("a rule that was made after the preview stays")
+                .filteredOn(request -> request.what().startsWith(RULES))
+                .extracting(RecordedServer.Request::ifNoneMatch)
+                .containsExactly("*");
         assertThat(run.exitCode()).isZero();
     }
 

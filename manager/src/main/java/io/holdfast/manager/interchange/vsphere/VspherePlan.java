@@ -2,8 +2,10 @@ package io.holdfast.manager.interchange.vsphere;
 
 import io.holdfast.api.Api;
 import io.holdfast.api.ApiObject;
+import io.holdfast.core.State;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.policy.Action;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,10 +21,14 @@ final class VspherePlan {
     private static final Set<String> PRIORITIES = Set.of("disabled", "lowest", "low", "medium", "high", "highest");
     private static final int LONGEST_SECONDS = 3600;
     private static final int SHORTEST_HANG_SECONDS = 10;
-    private static final int RULE_NAME_LETTERS = 45;
+    private static final Set<String> ISOLATION_RESPONSES = Set.of("none", "powerOff", "shutdown");
 
-    /** A request to the manager. */
-    record Write(String method, String path, ApiObject body) {}
+    /** A request to the manager. With {@code onlyNew} it must replace nothing that is made after the preview. */
+    record Write(String method, String path, ApiObject body, boolean onlyNew) {
+        Write(String method, String path, ApiObject body) {
+            this(method, path, body, false);
+        }
+    }
 
     /** One setting side by side. Without a write it is left out, and {@code holdfast} says why. */
     record Line(
@@ -39,26 +45,28 @@ final class VspherePlan {
     private final String cluster;
     private final Locale language;
     private final List<Line> lines = new ArrayList<>();
-    private final Set<String> ruleNames = new HashSet<>();
+    private final RuleNames ruleNames;
 
-    /** @param vmIds of the VMs in the cluster of Holdfast, by their names */
-    VspherePlan(
-            VsphereData configuration,
-            VsphereNames vms,
-            VsphereNames hosts,
-            String cluster,
-            Map<String, String> vmIds,
-            Locale language) {
+    /** @param state of the cluster of Holdfast */
+    VspherePlan(VsphereData configuration, VsphereNames vms, VsphereNames hosts, State state, Locale language) {
         this.configuration = configuration;
         this.vms = vms;
         this.hosts = hosts;
-        this.cluster = cluster;
         this.language = language;
+        cluster = state.cluster().name();
+        ruleNames = new RuleNames(state, vms.here(vms.ids()));
         ha = configuration.at("dasConfig");
         defaults = ha.at("defaultVmSettings");
         if (ha.flag("enabled")) {
-            isolation("HA", defaults, "/clusters/" + cluster);
-            vms.ids().forEach(id -> vm(id, vmIds));
+            Map<String, String> vmIds = state.vms().values().stream()
+                    .collect(Collectors.toMap(Vm::name, vm -> vm.id().value()));
+            String response = defaults.text("isolationResponse");
+            boolean forEachVm = changesOtherVms(state, response);
+            if (!forEachVm) {
+                isolation("HA", response, "/clusters/" + cluster);
+            }
+            isolationLeftOut("HA", defaults);
+            vms.ids().forEach(id -> vm(id, vmIds, forEachVm ? response : ""));
         } else {
             leftOut("HA", "enabled=false", VsphereText.HA_OFF);
         }
@@ -74,9 +82,15 @@ final class VspherePlan {
         lines.add(new Line(subject, vsphere, why.in(language, arguments), null));
     }
 
-    private void isolation(String subject, VsphereData settings, String path) {
-        String response = settings.text("isolationResponse");
-        if (Set.of("none", "powerOff", "shutdown").contains(response)) {
+    /** Whether this response, as the cluster's row, would change what becomes of VMs that came from elsewhere. */
+    private boolean changesOtherVms(State state, String response) {
+        boolean keeps = state.cluster().settings().policy().action(true, false, false) == Action.KEEP;
+        return keeps != response.equals("none")
+                && vms.here(vms.ids()).size() < state.vms().size();
+    }
+
+    private void isolation(String subject, String response, String path) {
+        if (ISOLATION_RESPONSES.contains(response)) {
             String action = response.equals("none") ? "keep" : "stop-and-restart";
             Api.PolicyChange body = new Api.PolicyChange().actions(Map.of("fault-ok-ok", action));
             lines.add(new Line(
@@ -85,7 +99,10 @@ final class VspherePlan {
                     "policy fault-ok-ok=" + action,
                     new Write("PATCH", path + "/policy", body)));
         }
-        if (response.equals("shutdown")) {
+    }
+
+    private void isolationLeftOut(String subject, VsphereData settings) {
+        if (settings.text("isolationResponse").equals("shutdown")) {
             leftOut(subject, "isolationResponse=shutdown", VsphereText.POWER_OFF);
         }
         if (settings.at("vmComponentProtectionSettings").present()) {
@@ -93,7 +110,8 @@ final class VspherePlan {
         }
     }
 
-    private void vm(String id, Map<String, String> vmIds) {
+    /** @param usualResponse to isolation, for a VM without its own; empty: it follows the cluster */
+    private void vm(String id, Map<String, String> vmIds, String usualResponse) {
         String name = vms.there(id);
         List<String> here = vms.here(List.of(id));
         if (here.isEmpty()) {
@@ -115,7 +133,9 @@ final class VspherePlan {
                 new Api.VmChange().priority(priority.equals("disabled") ? "never" : priority));
         readiness(id, own, path);
         monitoring(name, own.at("vmToolsMonitoringSettings"), path);
-        isolation(name, own, path);
+        String response = own.text("isolationResponse");
+        isolation(name, ISOLATION_RESPONSES.contains(response) ? response : usualResponse, path);
+        isolationLeftOut(name, own);
     }
 
     private void set(String subject, String vsphere, String path, Api.VmChange body) {
@@ -214,7 +234,7 @@ final class VspherePlan {
         List<String> members = members(rule, vsphere, rule.texts("vm"), 2);
         if (!members.isEmpty()) {
             Api.RuleChange body = new Api.RuleChange().kind(kind).strict(strict).vms(members);
-            put(rule, "", vsphere, kind + " " + String.join(" ", members), body);
+            put(rule, "", vsphere, kind, String.join(" ", members), body);
         }
     }
 
@@ -244,7 +264,7 @@ final class VspherePlan {
                     .hosts(allowed.stream()
                             .map(host -> new Api.RuleChange.HostsItem().host(host))
                             .toList());
-            put(rule, "", vsphere, "hosts " + String.join(" ", members) + " --on " + String.join(",", allowed), body);
+            put(rule, "", vsphere, "hosts", String.join(" ", members) + " --on " + String.join(",", allowed), body);
         }
     }
 
@@ -256,24 +276,18 @@ final class VspherePlan {
         }
         for (String vm : members(rule, vsphere, group(rule.text("vmGroup"), "vm"), 1)) {
             Api.RuleChange body = new Api.RuleChange().kind("depends-on").vm(vm).dependsOn(first);
-            put(rule, "." + vm, vsphere, "depends " + vm + " --on " + String.join(",", first), body);
+            put(rule, "." + vm, vsphere, "depends", vm + " --on " + String.join(",", first), body);
         }
     }
 
-    /** The name is the same at each import, and differs from rule to rule even where no letter of it can be kept. */
-    private void put(VsphereData rule, String part, String vsphere, String holdfast, Api.RuleChange body) {
-        String wanted = rule.text("name") + part;
-        String name = wanted.replaceAll("[^A-Za-z0-9._-]+", "-");
-        name = name.substring(0, Math.min(name.length(), RULE_NAME_LETTERS));
-        if (!name.equals(wanted) || !ruleNames.add(name.toLowerCase(Locale.ROOT))) {
-            name += "-" + Integer.toHexString((wanted + rule.text("key")).hashCode());
-        }
+    private void put(VsphereData rule, String part, String vsphere, String kind, String terms, Api.RuleChange body) {
+        String name = ruleNames.take(rule.text("name") + part, rule.text("key"));
         String soft = body.hasStrict() && !body.strict() ? " --soft" : "";
         lines.add(new Line(
                 rule.text("name"),
                 vsphere,
-                "rule " + holdfast + soft,
-                new Write("PUT", "/clusters/" + cluster + "/rules/vsphere-" + name, body)));
+                "rule " + kind + " " + name + " " + terms + soft,
+                new Write("PUT", "/clusters/" + cluster + "/rules/" + name, body, ruleNames.isNew(name))));
     }
 
     private void withoutCounterpart() {

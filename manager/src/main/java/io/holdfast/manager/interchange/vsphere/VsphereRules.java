@@ -23,11 +23,10 @@ public final class VsphereRules {
     public static List<Api.VsphereSetting> preview(
             VsphereLogin login, String from, Map<String, String> renamed, State state, Locale language) {
         VsphereClient.Cluster source = read(login, from);
-        Map<String, String> vms = state.vms().values().stream()
-                .collect(Collectors.toMap(Vm::name, vm -> vm.id().value()));
+        Set<String> vms = state.vms().values().stream().map(Vm::name).collect(Collectors.toSet());
         Set<String> hosts = state.hosts().values().stream().map(Host::name).collect(Collectors.toSet());
         renamed.forEach((there, here) -> {
-            boolean vm = source.vms().containsValue(there) && vms.containsKey(here);
+            boolean vm = source.vms().containsValue(there) && vms.contains(here);
             boolean host = source.hosts().containsValue(there) && hosts.contains(here);
             if (!vm && !host) {
                 throw VsphereText.MAPPING.refusal(there, here);
@@ -35,10 +34,9 @@ public final class VsphereRules {
         });
         VspherePlan plan = new VspherePlan(
                 source.configuration(),
-                new VsphereNames(source.vms(), vms.keySet(), renamed),
+                new VsphereNames(source.vms(), vms, renamed),
                 new VsphereNames(source.hosts(), hosts, renamed),
-                state.cluster().name(),
-                vms,
+                state,
                 language);
         return plan.lines().stream().map(VsphereRules::setting).toList();
     }
@@ -52,6 +50,7 @@ public final class VsphereRules {
             item.request(new Api.VsphereSetting.Request()
                     .method(write.method())
                     .path(write.path())
+                    .onlyNew(write.onlyNew())
                     .body(write.body().json()));
         }
         return item;
