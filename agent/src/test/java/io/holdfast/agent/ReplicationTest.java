@@ -328,10 +328,10 @@ class ReplicationTest extends ReplicationRig {
 
         // With the link down, and as on a SAN: the time of the last write tells nothing.
         String receiver = sending.getReceiver();
-        sending.clearReceiver().removeDisks(1);
+        sending.clearReceiver();
         status();
         shell("touch -r disk1 new-time; qemu-io -f raw -c 'write -q -P 1 0 4k' disk1; touch -r new-time disk1");
-        sending.addDisks(DISKS.getLast());
+        sending.putPluggedWallMillis(DISKS.getLast().getDiskId(), 1);
         assertThat(status().getSenders(0).getPoint().getOff()).isFalse();
         sending.setReceiver(receiver);
         assertThat(fresh().getPoint().getOff()).isTrue();

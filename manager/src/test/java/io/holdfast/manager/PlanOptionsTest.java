@@ -72,6 +72,36 @@ class PlanOptionsTest {
     }
 
     @Test
+    void aDiskThatWasLentOutsideThePlanIsComparedUntilTheNextRun() {
+        String vm = sites.replicated(a);
+        String borrower = sites.runningVm(a);
+        a.finish("POST", "/vms/" + borrower + "/actions/stop", "{'force': true}");
+        a.finish("POST", "/vms/" + vm + "/actions/stop", "{'force': true}");
+        a.until("the order for a VM that is off", () -> sending(a, vm).getOff());
+        assertThat(sending(a, vm).getPluggedWallMillisMap()).isEmpty();
+        String lend = "/vms/" + vm + "/disks/disk0/actions/lend";
+        assertThat(a.send("POST", lend, "{'to': '" + borrower + "'}").code()).isEqualTo("reject-loan-unfit");
+
+        a.must("DELETE", "/recovery-plans/" + vm, "");
+        a.until("the loan", () -> a.send("POST", lend, "{'to': '" + borrower + "'}").status() < 300);
+        a.must("DELETE", "/vms/" + borrower + "/disks/lent0", "");
+        hosts.sendings.clear();
+        a.until("the new plan", () -> set(vm, "").status() < 300);
+        a.until("its order", () -> sending(a, vm).getOff());
+        assertThat(sending(a, vm).getPluggedWallMillisMap()).containsOnlyKeys("disk0");
+
+        a.finish("POST", "/vms/" + vm + "/actions/start", "");
+        a.until("the order for a VM that runs", () -> !sending(a, vm).getOff());
+        a.finish("POST", "/vms/" + vm + "/actions/stop", "{'force': true}");
+        a.until("the order for a VM that is off", () -> sending(a, vm).getOff());
+        assertThat(sending(a, vm).getPluggedWallMillisMap()).isEmpty();
+
+        a.must("POST", "/vms/" + vm + "/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}");
+        a.until("the order with the added disk", () -> sending(a, vm).getDisksCount() == 2);
+        assertThat(sending(a, vm).getPluggedWallMillisMap()).containsOnlyKeys("disk1");
+    }
+
+    @Test
     void anyRecentPointIsTestedAndOutlivesASwitchOverUntilItsSnapshotGoes() {
         String vm = sites.replicated(a);
         a.agents.advance(Duration.ofSeconds(3));

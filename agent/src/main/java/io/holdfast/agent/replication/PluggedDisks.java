@@ -2,34 +2,17 @@ package io.holdfast.agent.replication;
 
 import io.holdfast.protocol.agent.Disk;
 import io.holdfast.protocol.agent.Sending;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The disks that a sender has seen come to its VM since the end of the last run. Another VM may have written to them.
+ * The disks that have come to a VM, or with it to its plan, since the end of its last run. Another VM may have written
+ * to them.
  *
- * @param marks by disk: a random word, new for each time that it came
+ * @param marks by disk: a number that is new for each time that it came
  */
-record PluggedDisks(Map<String, String> marks) {
-    static final PluggedDisks NONE = new PluggedDisks(Map.of());
-
-    PluggedDisks after(Sending before, Sending next) {
-        if (!next.getOff() || next.getRun() != before.getRun()) {
-            return NONE;
-        }
-        Map<String, String> all = new HashMap<>(marks);
-        for (Disk disk : next.getDisksList()) {
-            if (before.getDisksList().stream().noneMatch(former -> same(former, disk))) {
-                all.put(disk.getDiskId(), Names.random());
-            }
-        }
-        return new PluggedDisks(Map.copyOf(all));
-    }
-
-    private static boolean same(Disk one, Disk other) {
-        return one.getDiskId().equals(other.getDiskId())
-                && one.getDatastoreId().equals(other.getDatastoreId())
-                && one.getVolume().equals(other.getVolume());
+record PluggedDisks(Map<String, Long> marks) {
+    static PluggedDisks of(Sending order) {
+        return new PluggedDisks(order.getPluggedWallMillisMap());
     }
 
     boolean has(Disk disk) {
@@ -37,6 +20,6 @@ record PluggedDisks(Map<String, String> marks) {
     }
 
     String mark(Disk disk) {
-        return marks.getOrDefault(disk.getDiskId(), "");
+        return has(disk) ? " " + marks.get(disk.getDiskId()) : "";
     }
 }

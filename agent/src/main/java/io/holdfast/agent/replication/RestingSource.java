@@ -47,12 +47,12 @@ final class RestingSource {
     private long changedBytes;
     private boolean compares;
 
-    RestingSource(VmCommands.Parts parts, ChangeTracking tracking, Round round, PluggedDisks plugged) {
-        this.plugged = plugged;
+    RestingSource(VmCommands.Parts parts, ChangeTracking tracking, Round round) {
         this.parts = parts;
         this.tracking = tracking;
         this.round = round;
         order = round.order();
+        plugged = PluggedDisks.of(order);
     }
 
     void send() throws IOException {

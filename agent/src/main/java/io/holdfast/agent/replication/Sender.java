@@ -62,7 +62,6 @@ final class Sender implements Runnable {
     private final CutPace pace = new CutPace(Waits.nowMillis());
     private final Semaphore wake = new Semaphore(0);
     private volatile Order order;
-    private volatile PluggedDisks plugged = PluggedDisks.NONE;
     private volatile OptionalLong withdrawnMillis = OptionalLong.empty();
     private volatile @Nullable Connection connection;
     private volatile Verification verification = new Verification(VerifyOrder::getDefaultInstance);
@@ -86,7 +85,6 @@ final class Sender implements Runnable {
     /** False: its thread has ended. */
     synchronized boolean follow(Order next) {
         boolean news = withdrawnMillis.isPresent() || !order.sending().equals(next.sending()) || !order.goesOnAs(next);
-        plugged = plugged.after(order.sending(), next.sending());
         order = next;
         withdrawnMillis = OptionalLong.empty();
         if (connection instanceof Connection open && !open.order().goesOnAs(next)) {
@@ -117,7 +115,7 @@ final class Sender implements Runnable {
     SenderStatus status() {
         // In this order, the point is no older than the end of the verification.
         VerifyStatus verified = verification.status();
-        return figures.status(order.sending(), plugged).toBuilder()
+        return figures.status(order.sending()).toBuilder()
                 .setVerification(verified)
                 .build();
     }
@@ -169,7 +167,7 @@ final class Sender implements Runnable {
             boolean wentOn = round.replica().getVerifies()
                     && round.replica().getWhole()
                     && (now.sending().getOff()
-                            ? new RestingSource(parts, tracking, round, plugged).verify(verification, untilMillis)
+                            ? new RestingSource(parts, tracking, round).verify(verification, untilMillis)
                             : running.verify(round, verification, untilMillis));
             if (!wentOn) {
                 verification.postpone("");
@@ -222,21 +220,17 @@ final class Sender implements Runnable {
     /** Gives the time from its beginning until the next one. */
     private long round(Order now) {
         RunningSource.Result result = RunningSource.Result.POINT;
-        PluggedDisks seen;
         pointMade = false;
         boolean endsVerification = verification.ending();
-        synchronized (this) {
-            if (!now.goesOnAs(order)) {
-                return 0;
-            }
-            seen = plugged;
+        if (!now.goesOnAs(order)) {
+            return 0;
         }
         try (Round round = new Round(line(now), now.sending(), now.bandwidth(), figures)) {
             if (endsVerification) {
                 round.resendFirmware();
             }
             if (now.sending().getOff()) {
-                new RestingSource(parts, tracking, round, seen).send();
+                new RestingSource(parts, tracking, round).send();
             } else {
                 result = running.send(round, caughtUp);
             }

@@ -61,7 +61,8 @@ final class SenderFigures {
     }
 
     /** A switch-over takes a point that is off for all of the VM's data. So only a checked one is told as such. */
-    synchronized SenderStatus status(Sending order, PluggedDisks disks) {
+    synchronized SenderStatus status(Sending order) {
+        PluggedDisks disks = PluggedDisks.of(order);
         ReplicaPoint point = status.getPoint();
         boolean last = order.getOff()
                 && disks.equals(checked)

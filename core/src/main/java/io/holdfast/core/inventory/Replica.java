@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param run its latest run without a guest; null: there is none, or the disks have changed since
  * @param settled from which it has become the primary; null: it has not
  * @param problem why it does not receive or settle, as an argument of a text; empty: nothing is wrong
+ * @param plugged the disks that have come to the VM, or with it to the plan, while it was off
  */
 @RecordBuilder
 public record Replica(
@@ -29,7 +30,8 @@ public record Replica(
         List<Disk> nextDisks,
         @Nullable Run run,
         @Nullable Point settled,
-        String problem)
+        String problem,
+        List<Plugged> plugged)
         implements ReplicaBuilder.With {
 
     /** The id of the disk that takes each point before it is applied. */
@@ -45,6 +47,7 @@ public record Replica(
 
     public Replica {
         nextDisks = List.copyOf(nextDisks);
+        plugged = List.copyOf(plugged);
     }
 
     /** Only the guest of a PRIMARY ever runs. */
@@ -68,8 +71,15 @@ public record Replica(
     /** @param definition the digest of the VM's settings at that instant */
     public record Point(String id, long cutWallMillis, String definition) {}
 
+    /**
+     * Another VM may have written to this disk since the end of that run, and no sender has seen it.
+     *
+     * @param wallMillis tells one arrival from the next
+     */
+    public record Plugged(String disk, long afterRun, long wallMillis) {}
+
     public static Replica of(Home home, Role role) {
-        return new Replica(home.plan(), home.number(), home.witnessed(), role, "", "", List.of(), null, null, "");
+        return new Replica(home.plan(), home.number(), home.witnessed(), role, "", "", List.of(), null, null, "", List.of());
     }
 
     /** The size of a journal without a history for these disks, in whole MiB. */
@@ -114,7 +124,7 @@ public record Replica(
     /** Without a plan, nothing of it runs. */
     public Replica orphaned() {
         Role left = role == Role.PRIMARY ? role : Role.AWAY;
-        return new Replica("", home, false, left, "", "", nextDisks, run, null, "");
+        return new Replica("", home, false, left, "", "", nextDisks, run, null, "", List.of());
     }
 
     public Replica as(Role other) {
@@ -127,7 +137,7 @@ public record Replica(
 
     public Replica settledOn(Point point) {
         Role next = plan.isEmpty() ? Role.AWAY : Role.PRIMARY;
-        return new Replica(plan, home, witnessed, next, "", "", List.of(), run, point, "");
+        return new Replica(plan, home, witnessed, next, "", "", List.of(), run, point, "", List.of());
     }
 
     public Replica because(String other) {

@@ -15,9 +15,11 @@ import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Phrase;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -112,6 +114,20 @@ public final class ReplicaGuard {
                 .collect(Collectors.toSet());
     }
 
+    /** Notes that these disks must be compared. A run tracks its own writes, so a VM that has one needs no note. */
+    static Replica plugged(StepDraft turn, Vm vm, Replica part, List<Disk> disks) {
+        Placement last = turn.placements().get(vm.id());
+        if (last != null && last.live()) {
+            return part;
+        }
+        long run = last == null ? 0 : last.servingRun();
+        List<Replica.Plugged> all = new ArrayList<>(part.plugged());
+        all.removeIf(note ->
+                note.afterRun() != run || disks.stream().map(Disk::id).anyMatch(note.disk()::equals));
+        disks.forEach(disk -> all.add(new Replica.Plugged(disk.id(), run, turn.wall())));
+        return part.withPlugged(all);
+    }
+
     /** Judges what a request has done to the primaries, whatever its kind. */
     static @Nullable Rejected after(StepDraft turn, StoredState before, Request request) {
         for (Vm was : request instanceof Request.AdoptRuns
@@ -140,7 +156,12 @@ public final class ReplicaGuard {
                 if (is.disks().stream().anyMatch(Replica::isJournal)) {
                     return HomeRequests.refuse(home, Phrase.PLAN_JOURNAL, is.name());
                 }
-                turn.put(is.withReplica(is.part().withRun(null))); // They equal the settled point no more.
+                List<Disk> come = is.disks().stream()
+                        .filter(disk -> was.disks().stream()
+                                .noneMatch(former -> former.id().equals(disk.id()) && former.sameVolume(disk)))
+                        .toList();
+                // They equal the settled point no more.
+                turn.put(is.withReplica(plugged(turn, is, is.part().withRun(null), come)));
             }
         }
         return null;

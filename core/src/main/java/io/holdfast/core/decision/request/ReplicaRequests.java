@@ -61,7 +61,7 @@ final class ReplicaRequests {
         }
         turn.put(vm.withReplica(
                 home.here()
-                        ? Replica.of(home, Replica.Role.PRIMARY)
+                        ? ReplicaGuard.plugged(turn, vm, Replica.of(home, Replica.Role.PRIMARY), vm.disks())
                         : vm.part().orphaned().in(home)));
         return null;
     }

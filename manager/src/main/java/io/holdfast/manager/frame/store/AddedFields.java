@@ -21,6 +21,7 @@ import io.holdfast.core.inventory.Hardware;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.HostCpu;
 import io.holdfast.core.inventory.Nic;
+import io.holdfast.core.inventory.Replica;
 import io.holdfast.core.inventory.Rule;
 import io.holdfast.core.inventory.Shutdown;
 import io.holdfast.core.inventory.Vm;
@@ -118,6 +119,7 @@ final class AddedFields {
             Field.of(GuestDevices.class, "diskBuses", "{}"),
             Field.of(Vm.class, "generation", "0"),
             Field.of(Vm.class, "loans", "[]"),
+            Field.of(Replica.class, "plugged", "[]"),
             Field.of(Vm.class, "biosUuid", "\"\""),
             Field.of(Nic.class, "model", "null"),
             Field.of(ofFeature("compute.vms.VmCreations$Order"), "snapshotPlan", "null"),

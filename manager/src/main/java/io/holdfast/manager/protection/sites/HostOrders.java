@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tells each host what it is to send and to take, and learns from its answer how that goes. */
@@ -172,6 +173,9 @@ final class HostOrders {
                 .setOff(off)
                 .setBase(off ? vm.part().pointBefore(run + 1) : "")
                 .addAllDisks(vm.disks().stream().map(AgentCommands::disk).toList())
+                .putAllPluggedWallMillis(vm.part().plugged().stream()
+                        .filter(plugged -> off && plugged.afterRun() == run)
+                        .collect(Collectors.toMap(Replica.Plugged::disk, Replica.Plugged::wallMillis)))
                 .addAllExcludedDiskIds(plan.excluded(vm))
                 .setOwnershipIndex(vm.ownershipIndex())
                 .setPeer(plan.peer())
