@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { keysEn, keysZh } from "../../src/i18n/keyTexts.ts";
 import { sitesEn, sitesZh } from "../../src/i18n/siteTexts.ts";
 import { wavesEn, wavesZh } from "../../src/i18n/waveTexts.ts";
+import { againstSecondWriter, isSharedEdit, showsConflict } from "./second-writer.mjs";
 
 // The console's texts import each other without an ending, as Vite allows.
 registerHooks({
@@ -39,6 +40,15 @@ export async function personAt(page, { base, locale, shots, limitMillis }) {
     await (isOffered ? item.click() : page.keyboard.press("Escape"));
     await menu.waitFor({ state: "hidden" });
     return isOffered;
+  }
+  async function pressAlone(calls, action) {
+    const expected = [calls].flat().map(async (call) => {
+      const answer = await page.waitForResponse(isAnswerTo(call)).catch(() => assert.fail(`nothing made "${call}"`));
+      if (!answer.ok()) assert.fail(`"${call}" was refused: ${await answer.text()}`);
+      pressed.add(call);
+      return answer;
+    });
+    return (await Promise.all([act(action), ...expected])).at(-1);
   }
   const person = {
     page,
@@ -134,18 +144,16 @@ export async function personAt(page, { base, locale, shots, limitMillis }) {
       await question.waitFor({ state: "hidden" });
     },
     /** Clicks a control or runs an action. Each of the calls must follow and succeed. Returns the last answer. */
-    async press(calls, action) {
-      const expected = [calls].flat().map(async (call) => {
-        const answer = await page.waitForResponse(isAnswerTo(call)).catch(() => assert.fail(`nothing made "${call}"`));
-        if (!answer.ok()) assert.fail(`"${call}" was refused: ${await answer.text()}`);
-        pressed.add(call);
-        return answer;
-      });
-      return (await Promise.all([act(action), ...expected])).at(-1);
+    press(calls, action) {
+      const alone = () => pressAlone(calls, action);
+      return [calls].flat().some(isSharedEdit) ? againstSecondWriter(page, alone, action === person.ok) : alone();
     },
     /** Presses the main button of the dialog, which must then close. */
     async submit(calls) {
       const dialog = await person.dialog().elementHandle();
+      // Once for each call, because it takes a press of its own.
+      if (typeof calls === "string" && isSharedEdit(calls) && !pressed.has(calls))
+        await showsConflict(page, person.dialog(), person.ok);
       const answer = await person.press(calls, person.ok);
       await page.waitForFunction((element) => !element.checkVisibility(), dialog);
       return answer;
