@@ -2,7 +2,7 @@ import createClient from "openapi-fetch";
 import { preferences } from "../app/preferences";
 import { i18next } from "../i18n";
 import { connection } from "./connection";
-import { withEditor } from "./editor";
+import { noteRefusal, withEditor } from "./editor";
 import type { ExactClient } from "./exact";
 import { isUsed } from "./lapse";
 import { once } from "./once";
@@ -69,6 +69,14 @@ async function fetchWithLimit(request: Request): Promise<Response> {
       .clone()
       .json()
       .then(tellWarnings, () => undefined);
+  if (isWrite && response.status === 409)
+    await response
+      .clone()
+      .json()
+      .then(
+        (problem: Schemas["Problem"]) => noteRefusal(problem.code),
+        () => undefined,
+      );
   return response;
 }
 

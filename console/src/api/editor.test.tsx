@@ -1,13 +1,14 @@
-import { waitFor } from "@testing-library/react";
+import { screen, waitFor } from "@testing-library/react";
 import { useState } from "react";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { FormDialog } from "../common/FormDialog";
 import { managerAnswers, press } from "../testing/manager";
 import { show } from "../testing/render";
-import { client } from "./client";
+import { client, succeed } from "./client";
 
 const patient = { timeout: 60_000 };
-const write = async () => void (await client.PATCH("/vms/{vm}", { params: { path: { vm: "web" } }, body: {} }));
+const write = async () =>
+  void succeed("vm", await client.PATCH("/vms/{vm}", { params: { path: { vm: "web" } }, body: {} }));
 
 function Page() {
   const [isOpen, setOpen] = useState(false);
@@ -45,6 +46,35 @@ it("a write tells for how long its dialog has been open", patient, async () => {
     .map(([request]) => (request as Request).headers.get("Holdfast-Editor"))
     .filter(Boolean);
   expect(ofDialog).toMatch(new RegExp(`^${tab} 10\\d{5}$`));
+});
+
+it.each([
+  ["form-too-old", "begins anew once the person has read that", 5],
+  ["changed-meanwhile", "stays as old as it is", 1005],
+])("a dialog that is refused as %s %s", patient, async (code, _, seconds) => {
+  managerAnswers({ "PATCH /vms/web": Response.json({ code, detail: "Nothing was saved" }, { status: 409 }) });
+  const fetched = vi.spyOn(globalThis, "fetch");
+  let now = 0;
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => now);
+  onTestFinished(() => clock.mockRestore());
+  const ages = () =>
+    fetched.mock.calls.flatMap(([request]) => (request as Request).headers.get("Holdfast-Editor")?.split(" ")[1] ?? []);
+  const sendAfter = async (millis: number) => {
+    const before = ages().length;
+    now += millis;
+    await press("Go");
+    await waitFor(() => expect(ages()).toHaveLength(before + 1), patient);
+    await screen.findByText("Nothing was saved", {}, patient);
+    await waitFor(() => expect(document.querySelector(".ant-btn-loading")).toBeNull(), patient);
+  };
+  await show(<Page />);
+  await press("Edit");
+
+  await sendAfter(1_000_000);
+  // A double click.
+  await sendAfter(0);
+  await sendAfter(5000);
+  expect(ages()).toEqual(["1000000", "1000000", `${seconds}000`]);
 });
 
 /** Files that edit outside a dialog, and why they undo nobody's work. */

@@ -209,7 +209,7 @@ record Features(
                 frame.leadership(),
                 leading::handingOver,
                 frame.doorkeeper(),
-                new OpenForms(frame.directory(), frame.workers()::nanos));
+                new OpenForms(frame.directory(), frame.workers()::nanos, leading::ledSinceNanos));
         FourEyesFeature.add(frame, settings.fourEyes(), gate, people, backups, replicas, retention);
         RestServer server = new RestServer(
                 settings.listen(),

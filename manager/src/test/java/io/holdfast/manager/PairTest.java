@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.core.health.PowerState;
 import io.holdfast.core.leadership.LeadershipRow;
+import io.holdfast.manager.frame.http.OpenForms;
 import io.holdfast.manager.frame.store.Database;
 import io.holdfast.manager.frame.store.DatabaseCopy;
 import io.holdfast.protocol.file.HolderNote;
@@ -136,6 +137,30 @@ class PairTest {
                             .path("leader")
                             .asText()
                             .equals("node-2"));
+        }
+    }
+
+    @Test
+    void aFormThatWasOpenOverASwitchOverUndoesNothing() throws Exception {
+        try (TestPair pair = pair(Kind.FILE)) {
+            long opened = System.nanoTime();
+            assertThat(pair.first
+                            .send("PATCH", "/clusters/default", "{\"haMode\": \"freeze\"}")
+                            .status())
+                    .isEqualTo(200);
+            pair.first.post("/management/switch-over", "{\"force\": true}");
+            await().atMost(Duration.ofSeconds(20)).until(pair.second::leads);
+
+            String editor = "tab " + Duration.ofNanos(System.nanoTime() - opened).toMillis();
+            String body = "{\"haMode\": \"active\"}";
+            assertThat(pair.second
+                            .send("PATCH", "/clusters/default", body, OpenForms.HEADER, editor)
+                            .code())
+                    .isEqualTo("form-too-old");
+            assertThat(pair.second
+                            .send("PATCH", "/clusters/default", body, OpenForms.HEADER, "tab 0")
+                            .status())
+                    .isEqualTo(200);
         }
     }
 

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.holdfast.manager.frame.http.OpenForms;
 import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A form that was open while somebody else wrote undoes nothing of that. */
 class SecondWriterTest extends BackupRoutesRig {
+    @BeforeEach
+    void theManagerIsOlderThanTheForm() {
+        agents.clock.advance(Duration.ofSeconds(6));
+    }
+
     /** Saves a form that has been open for five seconds. */
     private RestClient.Answer save(String method, String path, String body) {
         return manager.send(method, path, body.replace('\'', '"'), OpenForms.HEADER, "tab-1 5000");
@@ -55,6 +61,26 @@ class SecondWriterTest extends BackupRoutesRig {
         saves("PUT", "/backup-policies/p", "{'repository': 'nas'}");
         send(204, "DELETE", "/backup-policies/p", "");
         conflicts("PUT", "/backup-policies/p", "{'repository': 'nas'}");
+    }
+
+    @Test
+    void formThatWasOpenOverARestartMayOnlyAdd() {
+        send(200, "PATCH", "/vms/web", "{'contact': 'anna'}");
+        manager.close();
+        manager = TestManager.start(directory, agents, panel);
+
+        assertThat(save("PATCH", "/vms/web", "{'contact': 'li'}").code()).isEqualTo("form-too-old");
+        assertThat(save("PUT", NAS, ACCESS + "}").code()).isEqualTo("form-too-old");
+        assertThat(text("/vms/web")).contains("anna");
+        saves("PATCH", "/vms/web", "{'addTags': ['shop']}");
+        String policy = "{\"repository\": \"nas\"}";
+        assertThat(manager.send("PUT", "/backup-policies/p", policy, OpenForms.HEADER, "t 5000", "If-None-Match", "*")
+                        .status())
+                .isEqualTo(200);
+        conflicts("PUT", "/backup-policies/p", policy);
+
+        agents.clock.advance(Duration.ofSeconds(6));
+        saves("PATCH", "/vms/web", "{'contact': 'li'}");
     }
 
     /** Only the guard refuses a malformed header, so that refusal shows that an operation passes it. */

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a form from undoing what somebody else has written while it was open. The leader remembers which fields of
  * which thing the latest writes have set. A write that says for how long its form has been open is refused if it sets
- * one of these again. A PUT and a DELETE set all fields.
+ * one of these again. A PUT and a DELETE set all fields. A form that is older than this memory may have missed any
+ * write, so it may only add.
  */
 public final class OpenForms {
     /** {@code ID}, or {@code ID MILLIS} for a form that has been open so long. Writes of one id never conflict. */
@@ -42,12 +43,17 @@ public final class OpenForms {
 
     private final Directory directory;
     private final LongSupplier nanos;
+    private final LongSupplier ledSinceNanos;
     private final Deque<Write> latest = new ArrayDeque<>();
+    /** The newest write for which there was no more room. */
+    private @Nullable Write dropped;
 
     /** @param fields as {@code /quota/vms/} */
     private record Write(String thing, List<String> fields, String editor, long nanos) {}
 
-    public OpenForms(Directory directory, LongSupplier nanos) {
+    /** @param ledSinceNanos since when no other process has taken a write */
+    public OpenForms(Directory directory, LongSupplier nanos, LongSupplier ledSinceNanos) {
+        this.ledSinceNanos = ledSinceNanos;
         this.directory = directory;
         this.nanos = nanos;
     }
@@ -97,11 +103,22 @@ public final class OpenForms {
                 && latest.stream().anyMatch(other -> other.nanos() - openedNanos > 0 && undoes(write, other))) {
             throw ProblemException.of(ProblemText.CHANGED_MEANWHILE);
         }
+        if (openedNanos != null && !remembers(openedNanos) && overwrites(write)) {
+            throw ProblemException.of(ProblemText.FORM_TOO_OLD);
+        }
         latest.addLast(write);
         if (latest.size() > REMEMBERED) {
-            latest.removeFirst();
+            dropped = latest.removeFirst();
         }
         return write;
+    }
+
+    private boolean remembers(long sinceNanos) {
+        return sinceNanos - ledSinceNanos.getAsLong() >= 0 && (dropped == null || sinceNanos - dropped.nanos() >= 0);
+    }
+
+    private static boolean overwrites(Write write) {
+        return write.fields().stream().anyMatch(field -> !PARTIAL.matcher(field).find());
     }
 
     private synchronized void forget(Write write) {

@@ -61,6 +61,7 @@ public final class Leading {
     private final @Nullable PairLeadership pairLeadership;
     private final @Nullable PairRole role;
     private volatile long epoch;
+    private volatile long ledSinceNanos;
 
     /**
      * What one of a pair needs besides.
@@ -112,6 +113,7 @@ public final class Leading {
         this.live = live;
         this.welcome = welcome;
         ledger = node.ledger();
+        ledSinceNanos = nanos();
         Pair pair = node.pair();
         if (pair == null) {
             role = null;
@@ -162,6 +164,11 @@ public final class Leading {
         return leadership;
     }
 
+    /** Since when no other process has led, on the manager's clock. It holds only while this one leads. */
+    public long ledSinceNanos() {
+        return ledSinceNanos;
+    }
+
     public boolean handingOver() {
         return role != null && role.handingOver();
     }
@@ -179,6 +186,7 @@ public final class Leading {
                 this::loop,
                 this::createFirst,
                 pair.migrate(),
+                () -> ledSinceNanos = nanos(),
                 hub,
                 () -> node.clock().get().wallMillis());
     }

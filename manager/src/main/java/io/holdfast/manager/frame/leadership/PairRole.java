@@ -48,6 +48,7 @@ public final class PairRole implements PairLeadership.RoleListener {
      * @param loop makes the loop of a cluster, not yet started
      * @param createFirst stores the first cluster of an empty database
      * @param migrate brings the schema up to date
+     * @param succeedsAnother is run when this process begins to lead, unless it has also led last
      */
     public record Parts(
             String node,
@@ -57,6 +58,7 @@ public final class PairRole implements PairLeadership.RoleListener {
             Function<State, ClusterLoop> loop,
             Runnable createFirst,
             Runnable migrate,
+            Runnable succeedsAnother,
             EventHub hub,
             LongSupplier wallMillis) {}
 
@@ -91,6 +93,7 @@ public final class PairRole implements PairLeadership.RoleListener {
         boolean moved = ledger.journalSequence() != followed;
         followed = NOTHING;
         if (takeover.cause() != Cause.STALL) {
+            parts.succeedsAnother().run();
             parts.hub().renew(UUID.randomUUID().toString().substring(0, 8));
         }
         List<ClusterId> all = ledger.clusters();

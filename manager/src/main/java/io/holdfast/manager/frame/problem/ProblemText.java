@@ -137,6 +137,7 @@ public enum ProblemText implements ProblemKind {
     HOST_BUSY(409),
     KEY_REUSED(422),
     CHANGED_MEANWHILE(409),
+    FORM_TOO_OLD(409),
     DRILL_SCHEDULED(409),
     KEY_LONG(400),
     ON_NODE_ONLY(403),

@@ -206,7 +206,7 @@ final class ConsoleFilesTest {
                         new GrantWords(new Clusters(), new Folders(ledger, () -> 1), ledger),
                         true,
                         new WriteRate(1, () -> 1)),
-                new OpenForms(new Directory(new Clusters()), System::nanoTime));
+                new OpenForms(new Directory(new Clusters()), System::nanoTime, () -> 0));
     }
 
     private static HttpResponse<String> get(RestServer server, String path) throws Exception {
