@@ -13,7 +13,8 @@ const sharedEdit = (request) =>
 
 /** Such as `addTags`. Two of these merge. */
 const undoesNothing = (request) =>
-  request.method() === "PATCH" && Object.keys(request.postDataJSON()).every((field) => /^(add|remove)[A-Z]/.test(field));
+  request.method() === "PATCH" &&
+  Object.keys(request.postDataJSON()).every((field) => /^(add|remove)[A-Z]/.test(field));
 
 export const isSharedEdit = (call) => {
   const [, method, path] = call.split(" ");

@@ -151,7 +151,8 @@ class PairTest {
             pair.first.post("/management/switch-over", "{\"force\": true}");
             await().atMost(Duration.ofSeconds(20)).until(pair.second::leads);
 
-            String editor = "tab " + Duration.ofNanos(System.nanoTime() - opened).toMillis();
+            String editor =
+                    "tab " + Duration.ofNanos(System.nanoTime() - opened).toMillis();
             String body = "{\"haMode\": \"active\"}";
             assertThat(pair.second
                             .send("PATCH", "/clusters/default", body, OpenForms.HEADER, editor)

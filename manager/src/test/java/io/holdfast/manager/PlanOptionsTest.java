@@ -83,7 +83,9 @@ class PlanOptionsTest {
         assertThat(a.send("POST", lend, "{'to': '" + borrower + "'}").code()).isEqualTo("reject-loan-unfit");
 
         a.must("DELETE", "/recovery-plans/" + vm, "");
-        a.until("the loan", () -> a.send("POST", lend, "{'to': '" + borrower + "'}").status() < 300);
+        a.until(
+                "the loan",
+                () -> a.send("POST", lend, "{'to': '" + borrower + "'}").status() < 300);
         a.must("DELETE", "/vms/" + borrower + "/disks/lent0", "");
         hosts.sendings.clear();
         a.until("the new plan", () -> set(vm, "").status() < 300);

@@ -79,7 +79,8 @@ public record Replica(
     public record Plugged(String disk, long afterRun, long wallMillis) {}
 
     public static Replica of(Home home, Role role) {
-        return new Replica(home.plan(), home.number(), home.witnessed(), role, "", "", List.of(), null, null, "", List.of());
+        return new Replica(
+                home.plan(), home.number(), home.witnessed(), role, "", "", List.of(), null, null, "", List.of());
     }
 
     /** The size of a journal without a history for these disks, in whole MiB. */

@@ -122,8 +122,8 @@ public final class ReplicaGuard {
         }
         long run = last == null ? 0 : last.servingRun();
         List<Replica.Plugged> all = new ArrayList<>(part.plugged());
-        all.removeIf(note ->
-                note.afterRun() != run || disks.stream().map(Disk::id).anyMatch(note.disk()::equals));
+        all.removeIf(
+                note -> note.afterRun() != run || disks.stream().map(Disk::id).anyMatch(note.disk()::equals));
         disks.forEach(disk -> all.add(new Replica.Plugged(disk.id(), run, turn.wall())));
         return part.withPlugged(all);
     }

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Names the rules of one vSphere cluster here. Other clusters may have rules of the same names, so a rule here counts as
- * this cluster's only if all its VMs do. Any other one is never replaced.
+ * Names the rules of one vSphere cluster here. Other clusters may have rules of the same names, so a rule here counts
+ * as this cluster's only if all its VMs do. Any other one is never replaced.
  */
 final class RuleNames {
     private static final String PREFIX = "vsphere-";
