@@ -19,7 +19,8 @@ export const rescueEn = {
   newPassword: "New password",
   lend: "Lend",
   borrower: "Virtual machine that gets it",
-  lendMeans: "The disk keeps its snapshots. This virtual machine cannot start until the other one removes the disk.",
+  lendMeans:
+    "The disk keeps its snapshots. This virtual machine cannot start, and gets no backup, until the other one removes the disk.",
   lent: "Its disk {{disk}} is lent. To take it back, remove {{borrowedAs}} from the borrower.",
   toBorrower: "Open the borrower",
   borrowed: "Borrowed",
@@ -45,7 +46,7 @@ export const rescueZh: typeof rescueEn = {
   newPassword: "新密码",
   lend: "借出",
   borrower: "借用该磁盘的虚拟机",
-  lendMeans: "磁盘的快照保持不变。在对方移除该磁盘之前，本虚拟机不能启动。",
+  lendMeans: "磁盘的快照保持不变。在对方移除该磁盘之前，本虚拟机不能启动，也不会备份。",
   lent: "磁盘 {{disk}} 已借出。如需收回，请从借用方移除 {{borrowedAs}}。",
   toBorrower: "打开借用方",
   borrowed: "借用",

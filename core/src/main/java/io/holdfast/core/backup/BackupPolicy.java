@@ -120,8 +120,7 @@ public record BackupPolicy(
                     status.backup().atMillis()));
         }
         if (now > overdueAt(status, now)) {
-            alarms.add(
-                    new Alarm(Message.ALARM_VM_BACKUP_OVERDUE, id, List.of(vm.name(), name), overdueAt(status, now)));
+            alarms.add(overdue(vm, overdueAt(status, now)));
         }
         if (status.unfrozen()) {
             alarms.add(new Alarm(Message.ALARM_VM_BACKUP_UNFROZEN, id, List.of(vm.name(), name), status.takenMillis()));
@@ -137,6 +136,15 @@ public record BackupPolicy(
                     status.test().atMillis()));
         }
         return alarms;
+    }
+
+    private Alarm overdue(Vm vm, long sinceMillis) {
+        String id = vm.id().value();
+        if (vm.loans().isEmpty()) {
+            return new Alarm(Message.ALARM_VM_BACKUP_OVERDUE, id, List.of(vm.name(), name), sinceMillis);
+        }
+        String disk = vm.loans().getFirst().disk().id();
+        return new Alarm(Message.ALARM_VM_BACKUP_LENT, id, List.of(vm.name(), name, disk), sinceMillis);
     }
 
     /** A clock that was far ahead for a while must not silence the policy until then. */

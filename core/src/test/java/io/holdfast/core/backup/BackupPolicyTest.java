@@ -2,6 +2,13 @@ package io.holdfast.core.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.Alarm;
+import io.holdfast.core.inventory.DatastoreId;
+import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
+import io.holdfast.core.inventory.Vm;
+import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Message;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -23,6 +30,23 @@ class BackupPolicyTest {
 
     private static long at(String time) {
         return OffsetDateTime.parse("2026-" + time + "+08:00").toEpochSecond() * 1000;
+    }
+
+    @Test
+    void anOverdueBackupNamesTheLoanThatHoldsItUp() {
+        Vm vm = Vm.blank(new VmId("a"), "web");
+        Disk disk = new Disk("disk1", new DatastoreId("store"), "web-disk1.qcow2", 1 << 20, false, DiskFormat.QCOW2);
+        Vm lender = vm.but().loans(List.of(new Vm.Loan(disk, List.of("disk1")))).build();
+        long late = at("03-03T12:00");
+
+        assertThat(NIGHTLY.alarms(lender, NEW, at("03-02T12:00"))).isEmpty();
+        assertThat(NIGHTLY.alarms(lender, NEW, late)).singleElement().satisfies(alarm -> {
+            assertThat(alarm.message()).isEqualTo(Message.ALARM_VM_BACKUP_LENT);
+            assertThat(alarm.arguments()).containsExactly("web", "nightly", "disk1");
+        });
+        assertThat(NIGHTLY.alarms(vm, NEW, late))
+                .extracting(Alarm::message)
+                .containsExactly(Message.ALARM_VM_BACKUP_OVERDUE);
     }
 
     @Test
