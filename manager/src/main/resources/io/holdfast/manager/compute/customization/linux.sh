@@ -48,6 +48,11 @@ set_aside() {
   done
 }
 
+keep() {
+  mkdir -p "$former${1%/*}"
+  [ -e "$former$1" ] || cp -p "$1" "$former$1"
+}
+
 flush() {
   for mac in $macs; do ip address flush dev "$(adapter_of "$mac")" scope global; done
 }
@@ -95,7 +100,7 @@ by_ifupdown() {
   set_aside /etc/network/interfaces /etc/network/interfaces.d/*
   {
     [ ! -d /etc/network/interfaces.d ] || printf 'source /etc/network/interfaces.d/*\n\n'
-    printf 'auto lo\niface lo inet loopback\n'
+    printf 'auto lo\niface lo inet loopback\n\n# Holdfast has customized these adapters.\n'
     for mac in $macs; do
       adapter=$(adapter_of "$mac")
       # The boot waits for an adapter with "auto". BusyBox knows no other kind.
@@ -161,11 +166,16 @@ await_one_connection() {
 
 # Each failover would wait as long as the menu. One second still lets a person press a key.
 shorten_menu() {
+  # Without this, the next update of the kernel brings back Ubuntu's 30 s for an unfinished boot, and for UEFI with LVM.
+  file=/etc/default/grub
+  if [ -f "$file" ] && ! grep -qE '^[[:space:]]*GRUB_RECORDFAIL_TIMEOUT=' "$file"; then
+    keep "$file"
+    printf '\nGRUB_RECORDFAIL_TIMEOUT=1\n' >>"$file"
+  fi
   for file in /etc/default/grub /etc/default/grub.d/*.cfg /boot/grub/grub.cfg /boot/grub2/grub.cfg; do
-    long='^([[:space:]]*(set timeout|GRUB_TIMEOUT)=)"?(-1|[2-9]|[1-9][0-9]+)"?[[:space:]]*$'
+    long='^([[:space:]]*(set timeout|GRUB_TIMEOUT|GRUB_RECORDFAIL_TIMEOUT)=)"?(-1|[2-9]|[1-9][0-9]+)"?[[:space:]]*$'
     grep -qsE "$long" "$file" || continue
-    mkdir -p "$former${file%/*}"
-    [ -e "$former$file" ] || cp -p "$file" "$former$file"
+    keep "$file"
     sed -i -E "s/$long/\\11/" "$(readlink -f "$file")" || true
   done
 }
@@ -207,6 +217,37 @@ network_service() {
   elif has ifup && [ -f /etc/network/interfaces ]; then
     echo ifupdown
   fi
+}
+
+# A cloud-init that runs without data writes DHCP settings at each boot, and makes its default user and new keys.
+restrain_cloud_init() {
+  [ -f /etc/cloud/cloud.cfg ] || return 0
+  mkdir -p /etc/cloud/cloud.cfg.d /etc/cloud/clean.d
+  cat >/etc/cloud/cloud.cfg.d/99_holdfast.cfg <<'END'
+# Holdfast has customized this guest. "cloud-init clean" removes this file.
+network: {config: disabled}
+datasource:
+  None:
+    userdata_raw: |
+      #cloud-config
+      {users: [], preserve_hostname: true, manage_etc_hosts: false, ssh_deletekeys: false}
+END
+  cat >/etc/cloud/clean.d/99-holdfast <<'END'
+#!/bin/sh
+# Gives the network back to cloud-init. The present settings work until it writes its own, which replace or precede them.
+set -e
+rm -f /etc/cloud/cloud.cfg.d/99_holdfast.cfg
+[ ! -f /etc/netplan/50-holdfast.yaml ] || mv /etc/netplan/50-holdfast.yaml /etc/netplan/50-cloud-init.yaml
+for file in /etc/systemd/network/00-holdfast-*.network; do
+  [ ! -f "$file" ] || mv "$file" "/etc/systemd/network/11-${file##*/00-}"
+done
+if grep -qsx '# Holdfast has customized these adapters.' /etc/network/interfaces && [ -d /etc/network/interfaces.d ]; then
+  sed -n '/^# Holdfast has customized/,$p' /etc/network/interfaces >/etc/network/interfaces.d/50-cloud-init
+  sed -i '/^# Holdfast has customized/,$d' /etc/network/interfaces
+fi
+rm -f /etc/cloud/clean.d/99-holdfast
+END
+  chmod +x /etc/cloud/clean.d/99-holdfast
 }
 
 set_name() {
@@ -270,6 +311,7 @@ if has systemctl; then
 fi
 
 trap disconnect EXIT
+restrain_cloud_init
 set_name
 if [ -n "$macs" ]; then
   case $service in

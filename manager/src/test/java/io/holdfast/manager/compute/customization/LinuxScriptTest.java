@@ -95,10 +95,15 @@ class LinuxScriptTest {
                 Files.writeString(root.resolve("boot/grub/grub.cfg"), "  set timeout=30\nset timeout=0\nsleep 30\n");
         Path settings = Files.writeString(root.resolve("etc/default/grub"), "GRUB_TIMEOUT=\"-1\"\n");
 
+        Files.createDirectories(root.resolve("etc/default/grub.d"));
+        Path more = Files.writeString(root.resolve("etc/default/grub.d/a.cfg"), "GRUB_RECORDFAIL_TIMEOUT=30\n");
+
         String said = run("customize web7; customize again");
 
+        assertThat(more).hasContent("GRUB_RECORDFAIL_TIMEOUT=1");
+        assertThat(root.resolve("etc/cloud")).doesNotExist();
         assertThat(menu).hasContent("  set timeout=1\nset timeout=0\nsleep 30");
-        assertThat(settings).hasContent("GRUB_TIMEOUT=1");
+        assertThat(settings).hasContent("GRUB_TIMEOUT=1\n\nGRUB_RECORDFAIL_TIMEOUT=1");
 
         assertThat(said)
                 .as(Files.readString(root.resolve("var/log/holdfast-customization.log")))
@@ -123,7 +128,34 @@ class LinuxScriptTest {
             NetworkManager   | systemd/system/NetworkManager-wait-online.service.d/holdfast.conf | nm-online -q
             """)
     void theBootWaitsForNoSecondAdapter(String service, String file, String line) throws Exception {
-        String said = run("service=" + service + """
+        assertThat(customizeBy(service, "")).startsWith("exit 0");
+        assertThat(root.resolve("etc/" + file)).content().containsOnlyOnce(line);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ifupdown         | network/interfaces.d/50-cloud-init
+            netplan          | netplan/50-cloud-init.yaml
+            systemd-networkd | systemd/network/11-holdfast-eth1.network
+            """)
+    void cloudInitKeepsOffTheGuestUntilItIsCleaned(String service, String handedOver) throws Exception {
+        Files.createDirectories(root.resolve("etc/network/interfaces.d"));
+        Files.createDirectories(root.resolve("etc/cloud"));
+        Files.createFile(root.resolve("etc/cloud/cloud.cfg"));
+
+        String said = customizeBy(service, """
+                cp /etc/cloud/cloud.cfg.d/99_holdfast.cfg /restraint
+                /etc/cloud/clean.d/99-holdfast
+                grep -rl eth1 /etc >/naming""");
+
+        assertThat(said).startsWith("exit 0");
+        assertThat(root.resolve("restraint")).content().contains("network: {config: disabled}", "users: []");
+        assertThat(root.resolve("etc/cloud/cloud.cfg.d")).isEmptyDirectory();
+        assertThat(root.resolve("naming")).hasContent("/etc/" + handedOver);
+    }
+
+    private String customizeBy(String service, String then) throws IOException, InterruptedException {
+        return run("service=" + service + """
 
                 mkdir -p /etc/network /etc/netplan /lib/udev /sbin
                 program() { printf '#!/bin/sh\\n%s\\n' "$2" >"/sbin/$1" && chmod +x "/sbin/$1"; }
@@ -134,10 +166,8 @@ class LinuxScriptTest {
                   netplan) program netplan true ;;
                 esac
                 macs="$macs 52:54:00:00:00:08" address=
-                customize web7""");
-
-        assertThat(said).startsWith("exit 0");
-        assertThat(root.resolve("etc/" + file)).content().containsOnlyOnce(line);
+                customize web7
+                """ + (then.isEmpty() ? "true" : then));
     }
 
     @Test
