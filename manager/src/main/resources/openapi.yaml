@@ -7927,6 +7927,7 @@ components:
         snapshotPlan: {$ref: '#/components/schemas/SnapshotPlan'}
         policy: {type: object, additionalProperties: {type: string}, description: 'Its own rows of the policy table, as `actions` of its policy. Needs a role on the cluster'}
         diskIds: {type: array, items: {type: string}, description: 'For `disks`, in their order. Guests see them as serial numbers. Default: `disk0`, `disk1` and so on'}
+        cloudInitMacs: {type: array, items: {type: string}, description: 'For an import whose guest cloud-init has set up: the MAC addresses that it had. It gets cloud-init data that set it up anew if its first adapter has none of them, and else leave it as it is'}
         disconnected: {type: boolean, description: 'All its network adapters are disconnected, also those of a clone'}
         template: {type: string, description: 'Name or id of a template to deploy: as `copyOf`, with copies of all its disks'}
         copyWhileRunning: {type: boolean, description: 'It can start at once, and its host copies the template or image while it runs. The copy rests while it is off. Until the copy is over, it can''t migrate live, take snapshots or be backed up'}

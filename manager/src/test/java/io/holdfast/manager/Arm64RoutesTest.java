@@ -2,16 +2,18 @@ package io.holdfast.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.holdfast.protocol.agent.Hardware;
 import io.holdfast.protocol.agent.Machine;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** One manager with a cluster of each architecture. */
 class Arm64RoutesTest extends BackupRoutesRig {
-    @Test
-    void defaultsFollowTheClusterAndNoRestoreCrossesArchitectures() {
+    private void addArmCluster() {
         send(201, "POST", "/clusters", "{'name': 'arm'}");
         agents.architecture = "aarch64";
         agents.add(send(
@@ -26,7 +28,35 @@ class Arm64RoutesTest extends BackupRoutesRig {
         assertThat(text("/hosts/arm1")).contains("aarch64");
         assertThat(text("/hosts/host1")).contains("x86_64");
         send(201, "POST", "/datastores", "{'name': 'armstore', 'cluster': 'arm', 'sharedPath': {'path': '/srv/arm'}}");
+    }
 
+    private JsonNode readProxmox(String datastore, String settings) {
+        byte[] file = ("memory: 64\nbios: ovmf\n" + settings).getBytes(StandardCharsets.UTF_8);
+        String body =
+                "{%s 'files': ['7.conf'], 'parts': [{'file': '7.conf', 'sizeBytes': %d, 'offset': 0, 'data': '%s'}]}"
+                        .formatted(datastore, file.length, Base64.getEncoder().encodeToString(file));
+        JsonNode vms = send(200, "POST", "/imports/files/preview", body).path("vms");
+        assertThat(vms).hasSize(1);
+        return vms.get(0);
+    }
+
+    @Test
+    void anArmClusterSaysHowAFileOfProxmoxNamesItsProcessor() {
+        addArmCluster();
+        String onArm = "'datastore': 'armstore',";
+
+        assertThat(readProxmox(onArm, "").path("refusal").toString())
+                .contains("This cluster is ARM64", "arch: aarch64");
+        assertThat(List.of(
+                        readProxmox(onArm, "arch: aarch64"),
+                        readProxmox("'datastore': 'shared',", ""),
+                        readProxmox("'cluster': 'arm',", "")))
+                .noneMatch(vm -> vm.has("refusal"));
+    }
+
+    @Test
+    void defaultsFollowTheClusterAndNoRestoreCrossesArchitectures() {
+        addArmCluster();
         List<Hardware> started = new CopyOnWriteArrayList<>();
         agents.refuses = command -> {
             if (command.hasStartVm()) {

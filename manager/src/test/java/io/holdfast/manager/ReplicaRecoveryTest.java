@@ -159,6 +159,26 @@ class ReplicaRecoveryTest {
     }
 
     @Test
+    void aNewVmGetsCloudInitDataForItsMacAddresses() {
+        String vm = a.name();
+        a.must("POST", "/vms", """
+                {'name': '%s', 'cpuCores': 1, 'memoryBytes': 67108864, 'nics': [{'network': 'business'}],
+                 'disks': [{'datastore': 'shared', 'sizeBytes': 1048576}], 'cloudInit': {'userData': '#!/bin/sh'}}""".formatted(vm));
+        a.finish("POST", "/vms/" + vm + "/actions/start", "");
+        set(a, "", vm);
+        sites.awaitRpo(vm);
+
+        assertThat(recover(b, vm, keepPoint(vm) + ", 'newName': 'monday'")).isEqualTo("done");
+
+        JsonNode recovered = b.get("/vms/monday");
+        assertThat(recovered.at("/disks/1/volume").asText()).startsWith("monday-seed");
+        assertThat(b.agents.seeds.get("network-config"))
+                .contains(recovered.at("/nics/0/mac").asText(), "dhcp4");
+        assertThat(b.state("monday")).isEqualTo("running");
+        sites.awaitRpo(vm);
+    }
+
+    @Test
     void onlyTheStandbyDecidesWhatIsKeptAndANameOutlivesThePlan() {
         String vm = sites.replicated(a);
         String points = "/vms/" + vm + "/points";

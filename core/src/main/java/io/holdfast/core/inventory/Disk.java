@@ -8,6 +8,9 @@ package io.holdfast.core.inventory;
  */
 public record Disk(
         String id, DatastoreId datastore, String volume, long sizeBytes, boolean readOnly, DiskFormat format) {
+    /** The id of the disk that cloud-init reads. */
+    public static final String SEED = "seed";
+
     /** The id of the disk that holds a VM's UEFI variables and TPM state. The guest does not see it. */
     public static final String FIRMWARE = "firmware";
 

@@ -85,20 +85,30 @@ public record Vm(
      * @param createdWallMillis 0: not known
      * @param templateId empty: it is of no template
      * @param address the static address that its guest was given, without a prefix; empty: none
+     * @param customized a customization sets its guest's network up, whatever MAC addresses the adapters have
      */
     public record Origin(
-            long createdWallMillis, String templateId, String templateName, String templateVersion, String address) {
-        public static final Origin UNKNOWN = new Origin(0, "", "", "", "");
+            long createdWallMillis,
+            String templateId,
+            String templateName,
+            String templateVersion,
+            String address,
+            boolean customized) {
+        public static final Origin UNKNOWN = new Origin(0, "", "", "", "", false);
 
         /** Stands in a request for the time at which the core adds the VM. */
         public static final long NOW = -1;
 
         public Origin withCreated(long wallMillis) {
-            return new Origin(wallMillis, templateId, templateName, templateVersion, address);
+            return new Origin(wallMillis, templateId, templateName, templateVersion, address, customized);
         }
 
         public Origin withAddress(String other) {
-            return new Origin(createdWallMillis, templateId, templateName, templateVersion, other);
+            return new Origin(createdWallMillis, templateId, templateName, templateVersion, other, customized);
+        }
+
+        public Origin withCustomized(boolean other) {
+            return new Origin(createdWallMillis, templateId, templateName, templateVersion, address, other);
         }
     }
 
@@ -269,6 +279,11 @@ public record Vm(
         return disks.stream()
                 .filter(disk -> !disk.firmware() && !(onStandby() && Replica.isJournal(disk)))
                 .toList();
+    }
+
+    /** Cloud-init has tied its guest's network to its MAC addresses. A customized guest's seed sets nothing up. */
+    public boolean usesCloudInit() {
+        return !origin.customized() && disks.stream().anyMatch(disk -> disk.id().equals(Disk.SEED));
     }
 
     /** It stands for a VM of the peer site, and its guest must not run. */

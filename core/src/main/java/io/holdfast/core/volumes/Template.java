@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param nics tell which of the slots held cards
  * @param firmware the volume with the VM's UEFI variables and TPM state; null: it had a BIOS
  * @param whole null: only the first disk was copied
+ * @param cloudInit as {@link Vm#usesCloudInit}
  */
 public record Template(
         int cpuCores,
@@ -25,7 +26,8 @@ public record Template(
         List<Slot> slots,
         @Nullable VolumeId firmware,
         @Nullable Whole whole,
-        Description description) {
+        Description description,
+        boolean cloudInit) {
     /**
      * The rest of a template that has all disks of its VM.
      *
@@ -69,15 +71,16 @@ public record Template(
                 Slots.of(vm).all(),
                 firmware,
                 null,
-                Description.NONE);
+                Description.NONE,
+                vm.usesCloudInit());
     }
 
     public Template with(@Nullable Whole rest) {
-        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, rest, description);
+        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, rest, description, cloudInit);
     }
 
     public Template withDescription(Description other) {
-        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, whole, other);
+        return new Template(cpuCores, memoryBytes, hardware, nics, slots, firmware, whole, other, cloudInit);
     }
 
     /** Returns this template with other volumes as its parts. */
@@ -93,7 +96,8 @@ public record Template(
                         ? null
                         : new Whole(
                                 whole.vm(), otherDisks().stream().map(copyOf).toList()),
-                description);
+                description,
+                cloudInit);
     }
 
     /** Returns this template with its adapters in other networks. */
@@ -101,7 +105,8 @@ public record Template(
         Whole rest = whole == null
                 ? null
                 : new Whole(whole.vm().withNics(connect.apply(whole.vm().nics())), whole.otherDisks());
-        return new Template(cpuCores, memoryBytes, hardware, connect.apply(nics), slots, firmware, rest, description);
+        return new Template(
+                cpuCores, memoryBytes, hardware, connect.apply(nics), slots, firmware, rest, description, cloudInit);
     }
 
     public List<VolumeId> otherDisks() {

@@ -9,7 +9,6 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.text.Bundled;
 import io.holdfast.manager.frame.problem.Texts;
 import io.holdfast.manager.frame.problem.Words;
-import io.holdfast.manager.storage.volumes.VolumeWorks;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -122,7 +121,7 @@ public enum Belonging implements Bundled {
             case DISCS ->
                 oneIf(vm.hardware().disc() != null || vm.hardware().devices().drivers() != null);
             case DEVICES -> vm.atNextStart().hardware().devices().passthrough().stream();
-            case SEED -> oneIf(vm.disks().stream().anyMatch(disk -> disk.id().equals(VolumeWorks.SEED)));
+            case SEED -> oneIf(vm.usesCloudInit());
             case TAGS -> vm.tags().stream();
             case CUSTOMIZATION -> Stream.empty();
             case NOTES -> oneIf(!vm.notes().isEmpty() || !vm.contact().isEmpty());

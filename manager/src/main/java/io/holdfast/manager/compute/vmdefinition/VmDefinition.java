@@ -209,6 +209,9 @@ public final class VmDefinition {
                     .put("templateVersion", origin.templateVersion())
                     .put("address", origin.address());
         }
+        if (origin.customized()) {
+            json.withObjectProperty("origin").put("customized", true);
+        }
         ArrayNode nics = json.putArray("nics");
         for (Nic nic : vm.nics()) {
             nics.add(GuestDeviceFields.view(nic).json());
@@ -403,7 +406,8 @@ public final class VmDefinition {
                         origin.text("templateId"),
                         origin.text("templateName"),
                         origin.text("templateVersion"),
-                        origin.text("address"))
+                        origin.text("address"),
+                        origin.flag("customized", false))
                 : Vm.Origin.UNKNOWN;
     }
 

@@ -3,7 +3,6 @@ package io.holdfast.manager.compute.vms;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.holdfast.core.inventory.Nic;
-import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.manager.compute.customization.GuestAddress;
 import io.holdfast.manager.compute.customization.NewCustomization;
@@ -56,14 +55,6 @@ public final class CloudInit {
         return result;
     }
 
-    /** Whether a copy with these adapters has no network. Cloud-init ties the settings to the MAC addresses. */
-    static boolean losesNetwork(Vm original, List<Nic> nics) {
-        return original.disks().stream().anyMatch(disk -> disk.id().equals(NewVm.SEED))
-                && !nics.isEmpty()
-                && original.nics().stream()
-                        .noneMatch(nic -> nic.mac().equals(nics.getFirst().mac()));
-    }
-
     /**
      * The files for a copy of a guest with new MAC addresses. Cloud-init sets the network up only for a new instance.
      * The accounts stay as they are, and the original's commands do not run again.
@@ -74,6 +65,21 @@ public final class CloudInit {
                 "meta-data", metaData(id, hostName),
                 "user-data", "#cloud-config\n{\"users\":[]}\n",
                 "network-config", network(null, nics, hostName));
+    }
+
+    /**
+     * The files for a guest that is to stay as it is. Without any, a cloud-init that is set to run anyway would make
+     * its default user and new SSH host keys, and replace the network settings by DHCP.
+     */
+    static Map<String, String> contentsThatKeep(VmId id) {
+        ObjectNode config = object().put("preserve_hostname", true)
+                .put("manage_etc_hosts", false)
+                .put("ssh_deletekeys", false);
+        config.putArray("users");
+        return Map.of(
+                "meta-data", object().put("instance-id", id.value()).toString(),
+                "user-data", "#cloud-config\n" + config + "\n",
+                "network-config", object().put("config", "disabled").toString());
     }
 
     private static String userData(Fields fields) {

@@ -27,15 +27,18 @@ final class NewOrigin {
                 && findImage(state, fields) instanceof Volume image
                 && image.template() instanceof Template template) {
             Template.Description description = template.description();
-            origin = new Vm.Origin(0, image.shownId(), image.name(), description.version(), "");
+            origin = new Vm.Origin(0, image.shownId(), image.name(), description.version(), "", false);
             inherited = description.tags();
             if (description.deprecated()) {
                 warn.accept(VmText.TEMPLATE_DEPRECATED.of(vm.name(), image.name()));
             }
         }
         List<String> asked = fields.has("tags") ? fields.texts("tags") : List.of();
+        boolean customized = fields.has(NewCustomization.FIELD) || (origin.customized() && !fields.has("cloudInit"));
         return vm.but()
-                .origin(origin.withCreated(Vm.Origin.NOW).withAddress(readAddress(fields, vm)))
+                .origin(origin.withCreated(Vm.Origin.NOW)
+                        .withAddress(readAddress(fields, vm))
+                        .withCustomized(customized))
                 .tags(Stream.concat(inherited.stream(), asked.stream()).toList())
                 .build();
     }

@@ -76,6 +76,7 @@ public final class NewVm {
     private @Nullable Vm cloned;
     private @Nullable Customization customization;
     private @Nullable SnapshotPlan snapshotPlan;
+    private CopySeed copySeed = CopySeed.NONE;
     private Vm vm;
 
     /** Of the new volumes; empty: they are plain. */
@@ -190,6 +191,11 @@ public final class NewVm {
         if (customization != null) {
             throw ProblemException.about(NewCustomization.FIELD, TemplateProblem.CUSTOMIZATION_NO_SYSTEM);
         }
+        if (copySeed != CopySeed.NONE) {
+            made.values().removeIf(files -> !files.isEmpty());
+            vm = vm.withDisks(
+                    vm.disks().stream().filter(disk -> !disk.id().equals(SEED)).toList());
+        }
         if (vm.firmwareDisk() instanceof Disk disk) {
             for (Volume volume : List.copyOf(made.keySet())) {
                 if (volume.is(disk)) {
@@ -303,13 +309,6 @@ public final class NewVm {
             disks.add(disk(ids.hasNext() ? askedId(ids.next(), disks) : freeId(disks), disk));
         }
         List<Nic> nics = nics(fields, model);
-        @Nullable Fields cloudInit = fields.object("cloudInit");
-        if (cloudInit != null) {
-            disks.add(seed(CloudInit.contents(cloudInit, id, name, nics, doubts::add), disks));
-        } else if (original != null && !fields.has(NewCustomization.FIELD) && CloudInit.losesNetwork(original, nics)) {
-            disks.add(seed(CloudInit.contentsOfCopy(id, name, nics), disks));
-            doubts.add(VmText.NEW_SEED.of(name));
-        }
         Boot from = boot(fields, inherited.boot());
         Template template =
                 deployed != null ? deployed.template() : model == null ? template(fields) : Template.of(model, null);
@@ -326,6 +325,15 @@ public final class NewVm {
         }
         if (template != null && fields.flag("disconnected", false)) {
             hardware = hardware.withPassthrough(List.of()); // A passed card has no link that could be cut.
+        }
+        copySeed = CopySeed.of(fields, template, nics, hardware);
+        if (fields.object("cloudInit") instanceof Fields cloudInit) {
+            disks.add(seed(CloudInit.contents(cloudInit, id, name, nics, doubts::add), disks));
+        } else if (copySeed != CopySeed.NONE) {
+            disks.add(seed(copySeed.contents(id, name, nics), disks));
+        }
+        if (copySeed == CopySeed.RENEWING) {
+            doubts.add(VmText.NEW_SEED.of(name));
         }
         NewFirmware firmware = new NewFirmware(state, fields, original, template);
         if (firmware.volume(id, name, hardware, disks) instanceof Volume volume) {

@@ -14,9 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Refuses a new VM whose static address another machine in its network has. Clusters usually share their networks. */
-final class StaticAddresses {
+public final class StaticAddresses {
     static final String OVERRIDE = "allowTakenAddress";
 
     private final LastSamples samples;
@@ -26,7 +27,7 @@ final class StaticAddresses {
     /** The VMs that are being made, by network and address. Tools deploy many side by side. */
     private final Map<List<String>, Vm> claims = new ConcurrentHashMap<>();
 
-    StaticAddresses(LastSamples samples, Predicate<VmId> uncustomized, UnaryOperator<Vm> withLinks) {
+    public StaticAddresses(LastSamples samples, Predicate<VmId> uncustomized, UnaryOperator<Vm> withLinks) {
         this.withLinks = withLinks;
         this.samples = samples;
         this.uncustomized = uncustomized;
@@ -52,30 +53,43 @@ final class StaticAddresses {
 
     /** A VM whose adapter is disconnected disturbs nobody. */
     private static boolean hasAddress(Vm vm) {
-        return !vm.origin().address().isEmpty() && vm.nics().getFirst().connected();
+        return !vm.origin().address().isEmpty()
+                && !vm.nics().isEmpty()
+                && vm.nics().getFirst().connected();
     }
 
     void requireFree(List<State> clusters, Vm vm) {
-        if (hasAddress(vm)) {
-            clusters.forEach(state -> requireFree(state, vm));
+        if (findOwner(clusters, vm) instanceof String owner) {
+            throw taken(vm, owner);
         }
     }
 
-    private void requireFree(State state, Vm vm) {
+    /** The name of the VM or host with which this VM's address would clash; null: there is none. */
+    public @Nullable String findOwner(List<State> clusters, Vm vm) {
+        for (State state : hasAddress(vm) ? clusters : List.<State>of()) {
+            if (findOwner(state, vm) instanceof String owner) {
+                return owner;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String findOwner(State state, Vm vm) {
         String network = vm.nics().getFirst().network();
         String address = vm.origin().address();
         for (Vm other : state.vms().values()) {
             if (!other.id().equals(vm.id())
                     && withLinks.apply(other).connectedNetworks().contains(network)
                     && uses(state, other, address)) {
-                throw taken(vm, other.name());
+                return other.name();
             }
         }
         for (Host host : state.hosts().values()) {
             if (isSame(host.managementAddress(), address)) {
-                throw taken(vm, host.name());
+                return host.name();
             }
         }
+        return null;
     }
 
     /** What a guest reports wins over what it was given, once its customization is over. */

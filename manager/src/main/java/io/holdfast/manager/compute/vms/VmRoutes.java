@@ -215,7 +215,9 @@ public final class VmRoutes {
         }
         Request.AddSnapshot snapshot = asked.snapshot();
         refuse(loop, snapshot == null ? state : CloneSnapshots.after(state, snapshot), asked);
+        // An import uploads a disk for each of these names.
         List<String> volumes = asked.vm().guestDisks().stream()
+                .filter(disk -> !disk.id().equals(NewVm.SEED) || !fields.has(CopySeed.FIELD))
                 .map(disk -> volumeName(asked, disk))
                 .toList();
         String firmware = asked.vm().firmwareDisk() instanceof Disk disk ? volumeName(asked, disk) : null;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class SecretVolumes {
     /** The id of the disk that cloud-init reads. */
-    public static final String SEED = "seed";
+    public static final String SEED = Disk.SEED;
 
     public static final long SEED_BYTES = 2880 * 1024;
 

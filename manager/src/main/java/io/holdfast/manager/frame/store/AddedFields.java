@@ -69,7 +69,9 @@ final class AddedFields {
                     Vm.class,
                     "origin",
                     "{\"createdWallMillis\":0,\"templateId\":\"\",\"templateName\":\"\",\"templateVersion\":\"\","
-                            + "\"address\":\"\"}"),
+                            + "\"address\":\"\",\"customized\":false}"),
+            Field.of(Vm.Origin.class, "customized", "false"),
+            Field.of(Template.class, "cloudInit", "false"),
             Field.of(Volume.Source.Copy.class, "snapshot", "null"),
             Field.of(Forgotten.class, "datastores", "[]"),
             Field.of(Forgotten.class, "networks", "[]"),

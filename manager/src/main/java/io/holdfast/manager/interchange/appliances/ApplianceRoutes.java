@@ -2,6 +2,7 @@ package io.holdfast.manager.interchange.appliances;
 
 import io.holdfast.api.Api;
 import io.holdfast.core.State;
+import io.holdfast.core.cpu.Architecture;
 import io.holdfast.core.inventory.Nic;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.http.Answers;
@@ -57,7 +58,9 @@ public final class ApplianceRoutes {
         Parts parts = new Parts(fields.objects("parts"));
         String size = fields.text("size", "");
         boolean diskOnly = fields.flag("diskOnly", false);
-        String _ = fields.text("datastore", ""); // It has chosen the cluster.
+        // The console reads the files before a person chooses the datastore, and with it the cluster.
+        List<State> choices =
+                fields.text("datastore", "").isEmpty() ? frame.clusters().states() : List.of(state);
         fields.end();
         if (files.isEmpty()) {
             throw ProblemException.about("files", ProblemText.FIELD_REQUIRED, "files");
@@ -70,7 +73,8 @@ public final class ApplianceRoutes {
                 .collect(Collectors.toSet());
         Appliance reader = new Appliance(parts, size, taken);
         Api.Appliance answer = diskOnly ? reader.readDisk(files, neighbours) : reader.read(files, neighbours);
-        answer.vms().forEach(new Destination(state)::fit);
+        boolean onlyArm = choices.stream().allMatch(each -> each.cluster().architecture() == Architecture.AARCH64);
+        answer.vms().forEach(new Destination(state, onlyArm)::fit);
         Answers.json(context, answer);
     }
 

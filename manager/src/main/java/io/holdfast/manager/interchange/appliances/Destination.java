@@ -16,9 +16,20 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Takes back the settings of a file that this cluster can't give, so that they do not keep its VM out. */
-record Destination(State state) {
+/**
+ * Takes back the settings of a file that this cluster can't give, so that they do not keep its VM out.
+ *
+ * @param onlyArm no cluster that the caller may still choose is x86
+ */
+record Destination(State state, boolean onlyArm) {
     void fit(Api.ApplianceVm vm) {
+        // The refusal of the VM itself would send an ARM64 guest to an x86 cluster.
+        String assumed = ApplianceText.X86_ASSUMED.note().code();
+        if (onlyArm
+                && !vm.hasRefusal()
+                && vm.notes().stream().anyMatch(note -> note.code().equals(assumed))) {
+            vm.refusal(ApplianceText.X86_ASSUMED_ON_ARM.note(vm.name()));
+        }
         Api.NewVm settings = vm.settings();
         Api.NewHardware hardware = vm.hardware();
         List<String> lacking = new ArrayList<>();

@@ -9,6 +9,7 @@ import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.Host;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.manager.compute.customization.Customizer;
 import io.holdfast.manager.compute.vms.NewVm;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.ClusterLoop;
@@ -96,7 +97,9 @@ public final class OvaExport {
         read.forEach(disk -> frame.keys().require(disk.keyId()));
 
         Vm next = vm.atNextStart();
-        byte[] descriptor = OvfWriter.descriptor(next, disks, OwnSettings.write(loop.state(), next, disks, withTpm));
+        boolean uncustomized = Customizer.unfinished(frame.ledger(), vm.id());
+        byte[] descriptor =
+                OvfWriter.descriptor(next, disks, OwnSettings.write(loop.state(), next, disks, withTpm, uncustomized));
         digest = MessageDigest.getInstance("SHA-256");
         firstMember = new ByteArrayInputStream(member(vm.name() + ".ovf", descriptor));
     }
@@ -113,7 +116,8 @@ public final class OvaExport {
         var found = frame.directory().vm(context.pathParam("vm"));
         Vm vm = found.thing();
         List<Api.Text> notes = new ArrayList<>();
-        OwnSettings.behind(found.loop().state(), vm).forEach(kind -> notes.add(kind.lackedBy(vm.name() + ".ova")));
+        OwnSettings.behind(found.loop().state(), vm, Customizer.unfinished(frame.ledger(), vm.id()))
+                .forEach(kind -> notes.add(kind.lackedBy(vm.name() + ".ova")));
         if (!vm.boot().kernel().isEmpty()) {
             notes.add(ApplianceText.OWN_KERNEL.note());
         }

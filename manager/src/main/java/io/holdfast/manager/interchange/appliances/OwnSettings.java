@@ -8,6 +8,7 @@ import io.holdfast.api.Api;
 import io.holdfast.core.State;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.GuestDevices.NicModel;
+import io.holdfast.core.inventory.NetworkAddress;
 import io.holdfast.core.inventory.Slot;
 import io.holdfast.core.inventory.Slots;
 import io.holdfast.core.inventory.Vm;
@@ -68,8 +69,9 @@ final class OwnSettings {
     /**
      * @param disks those that are exported
      * @param withTpm the file with its UEFI variables holds the keys of its TPM too
+     * @param uncustomized its customization is still to come
      */
-    static String write(State state, Vm vm, List<Disk> disks, boolean withTpm) {
+    static String write(State state, Vm vm, List<Disk> disks, boolean withTpm, boolean uncustomized) {
         // A guest sees the id of a disk as its serial number.
         boolean keepsIds = disks.stream().allMatch(disk -> disk.id().matches(NewVm.DISK_ID));
         List<String> ids = IntStream.range(0, disks.size())
@@ -113,7 +115,7 @@ final class OwnSettings {
                         .toList());
         all.set("hardware", ((ObjectNode) hardware.json()).retain(HARDWARE_FIELDS));
 
-        behind(state, vm).forEach(kind -> all.withArray("behind").add(kind.name()));
+        behind(state, vm, uncustomized).forEach(kind -> all.withArray("behind").add(kind.name()));
         for (int at = 0; at < vm.nics().size(); at++) {
             if (vm.nics().get(at).model() instanceof NicModel own) {
                 all.withObjectProperty("nicModels").put("nic" + at, Texts.code(own));
@@ -132,8 +134,8 @@ final class OwnSettings {
     }
 
     /** What this VM has, and its OVA lacks. */
-    static List<Belonging> behind(State state, Vm vm) {
-        return Belonging.of(state, vm).keySet().stream()
+    static List<Belonging> behind(State state, Vm vm, boolean uncustomized) {
+        return Belonging.of(state, vm, uncustomized).keySet().stream()
                 .filter(OwnSettings::staysBehind)
                 .toList();
     }
@@ -194,6 +196,9 @@ final class OwnSettings {
         for (Belonging kind : Belonging.values()) {
             if (all.path("behind").valueStream().anyMatch(name -> name.asText().equals(kind.name()))) {
                 machine.note(kind.lackedBy(machine.name));
+                if (kind == Belonging.SEED) {
+                    replaceSeed(machine);
+                }
             }
         }
         all.path("readOnly")
@@ -216,6 +221,17 @@ final class OwnSettings {
         }
         if (all.path("ownKernel").asBoolean()) {
             machine.note(ApplianceText.OWN_KERNEL);
+        }
+    }
+
+    /** Only the request for the VM tells whether it keeps its MAC addresses. */
+    private static void replaceSeed(Machine machine) {
+        if (!machine.disks().isEmpty()) {
+            machine.settings.cloudInitMacs(machine.cards.stream()
+                    .map(card -> NetworkAddress.mac(card.mac()))
+                    .filter(Objects::nonNull)
+                    .toList());
+            machine.note(ApplianceText.OWN_SEED);
         }
     }
 

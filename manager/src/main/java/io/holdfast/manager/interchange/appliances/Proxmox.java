@@ -197,6 +197,10 @@ final class Proxmox {
         String type = oneOf("machine", chipset.getOrDefault("type", ""), "(pc|q35|virt)([-+][\\w.+-]*)?");
         // On an ARM64 node the file need not name the architecture.
         machine.readArchitecture(type.startsWith("virt") && text("arch").isEmpty() ? "aarch64" : text("arch"));
+        // Without both, Proxmox takes its node's architecture. Only x86 has a BIOS.
+        if (type.isEmpty() && text("arch").isEmpty() && !machine.firmware.equals(Machine.BIOS) && !namesX86Model()) {
+            machine.note(ApplianceText.X86_ASSUMED);
+        }
         KvmDevices kvm = machine.ofKvm(type.contains("q35"));
         offerRest("machine", chipset, "type");
         keys(DRIVE).forEach(key -> drive(key, kvm));
@@ -208,6 +212,10 @@ final class Proxmox {
                 List.of(text("tags").split("[;,\\h]+", -1)));
         noteTheRest();
         return machine;
+    }
+
+    private boolean namesX86Model() {
+        return values.getOrDefault("cpu", "").matches("(?i)(cputype=)?(x86-64|kvm64|qemu64).*");
     }
 
     private List<String> keys(Pattern pattern) {

@@ -19,6 +19,7 @@ import io.holdfast.manager.availability.readiness.AdmissionControl;
 import io.holdfast.manager.compute.vmdefinition.Inheritance;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
 import io.holdfast.manager.compute.vms.NewVm;
+import io.holdfast.manager.compute.vms.StaticAddresses;
 import io.holdfast.manager.compute.vms.VmText;
 import io.holdfast.manager.frame.engine.Answer;
 import io.holdfast.manager.frame.engine.ClusterLoop;
@@ -67,7 +68,8 @@ public record BackupRoutes(
         AdmissionControl admission,
         BackupTasks tasks,
         AskedJobs asked,
-        VolumeWorks works) {
+        VolumeWorks works,
+        StaticAddresses addresses) {
     private static final String BACKUP = "/backup-repositories/{repository}/backups/{backup}";
 
     /** Its operations. */
@@ -318,7 +320,15 @@ public record BackupRoutes(
                 // A kernel is any file of a host, and the guest can read it.
                 Rights.present().requireAdministrator("boot");
             }
-            Vm former = connected(restored.vm(), definition.name(), network, disconnected);
+            Vm linked = connected(restored.vm(), definition.name(), network, disconnected);
+            boolean reseeded = linked.usesCloudInit() && !macs(linked).equals(macs(restored.vm()));
+            // A new seed replaces the static address by DHCP. Every other guest comes up with it.
+            Vm former = reseeded ? linked.withOrigin(linked.origin().withAddress("")) : linked;
+            if (addresses.findOwner(tasks.clusters().states(), former) instanceof String owner) {
+                former = connected(restored.vm(), definition.name(), network, true);
+                warnings.add(
+                        BackupText.RESTORED_UNLINKED.of(name, linked.origin().address(), owner));
+            }
             Vm vm = former.but()
                     .displayName(displayName.isEmpty() ? former.displayName() : displayName)
                     .folder(folder == null ? former.folder() : folder)
@@ -332,7 +342,7 @@ public record BackupRoutes(
             if (name.equals(definition.name()) && !macs(vm).equals(macs(restored.vm()))) {
                 warnings.add(BackupText.NEW_MAC.of(name));
             }
-            if (!macs(vm).equals(macs(restored.vm()))) {
+            if (reseeded) {
                 seed = NewSeed.replaceIn(loop.state(), asStored);
             }
             CopyRoom.require(loop.state(), restored.volumes(), definition.dataBytes());

@@ -59,6 +59,7 @@ enum BackupText implements Catalogue {
 
     FOLDER,
     NEW_MAC,
+    RESTORED_UNLINKED,
     LIKEWISE,
 
     RUN_INTERRUPTED,

@@ -4,11 +4,13 @@ import io.holdfast.core.inventory.Vm;
 import io.holdfast.manager.availability.readiness.AdmissionControl;
 import io.holdfast.manager.availability.readiness.ReadinessDesk;
 import io.holdfast.manager.compute.customization.Customizer;
+import io.holdfast.manager.compute.vms.StaticAddresses;
 import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.storage.volumes.VolumeMaker;
 import io.holdfast.manager.storage.volumes.VolumeWorks;
 import java.nio.file.Path;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Backups of virtual machines, their restores, and the second site. */
 public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue, BackupRoutes routes) {
@@ -44,8 +46,12 @@ public record BackupsFeature(BackupSettingsRoutes settings, BackupQueue queue, B
         AskedJobs asked =
                 new AskedJobs(tasks, tests, site, new SiteRecovery(tasks, tests.steps()), browser, frame.tasks());
         asked.start();
+        StaticAddresses addresses = new StaticAddresses(
+                frame.views().vms().samples(),
+                vm -> Customizer.unfinished(frame.ledger(), vm),
+                UnaryOperator.identity());
         BackupRoutes routes = new BackupRoutes(
-                frame.directory(), frame.writes(), new AdmissionControl(readiness), tasks, asked, works);
+                frame.directory(), frame.writes(), new AdmissionControl(readiness), tasks, asked, works, addresses);
         BackupSettingsRoutes settings = new BackupSettingsRoutes(tasks, scheduler, frame.box());
         frame.serve(routes.routes());
         frame.serve(new BackupFileRoutes(routes, browser).routes());

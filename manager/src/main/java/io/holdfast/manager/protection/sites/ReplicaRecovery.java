@@ -18,6 +18,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.compute.vmdefinition.Inheritance;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
+import io.holdfast.manager.compute.vms.VmText;
 import io.holdfast.manager.frame.commit.Commits;
 import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.frame.problem.ProblemException;
@@ -33,6 +34,8 @@ import io.holdfast.manager.frame.tasks.TaskText;
 import io.holdfast.manager.frame.tasks.Tasks;
 import io.holdfast.manager.frame.view.VmView;
 import io.holdfast.manager.protection.sites.peers.PeerSite;
+import io.holdfast.manager.storage.volumes.SnapshotWorks;
+import io.holdfast.manager.storage.volumes.VolumeWorks;
 import io.holdfast.protocol.peersite.VmWord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -90,6 +93,7 @@ final class ReplicaRecovery {
     }
 
     private final Sites sites;
+    private final VolumeWorks works;
     private final Tasks tasks;
     private final ClusterLoop loop;
     private final Order order;
@@ -98,8 +102,12 @@ final class ReplicaRecovery {
     /** For the start. Only once, so that a person can stop it. */
     private boolean asked;
 
-    ReplicaRecovery(Sites sites, Task task) {
+    private boolean keepsSeed;
+
+    ReplicaRecovery(Sites sites, VolumeWorks works, Task task) {
         this.sites = sites;
+        this.works = works;
+        keepsSeed = Order.of(task.references()).newName().isEmpty();
         this.task = task;
         tasks = sites.frame().tasks();
         loop = tasks.loop(task);
@@ -215,6 +223,10 @@ final class ReplicaRecovery {
             return task.gone();
         }
         if (step == Step.RELEASED) {
+            if (!keepsSeed && RecoveredSeed.of(state, vm) instanceof RecoveredSeed seed) {
+                replace(seed);
+                return Progress.RUNNING;
+            }
             return start(state, vm);
         }
         if (!task.cancelledBy().isEmpty()) {
@@ -376,6 +388,30 @@ final class ReplicaRecovery {
                 .biosUuid("")
                 .build()
                 .withNics(nics);
+    }
+
+    /** A seed that can't be replaced must not keep the data away. */
+    private void replace(RecoveredSeed seed) {
+        SnapshotWorks.Store store = (cause, request) -> Commits.store(loop, task.actor(), cause, List.of(request));
+        try {
+            seed.make(works, store, loop);
+            tasks.advance(task, withWarning(VmText.NEW_SEED.of(order.newName())), "RecoverReplica", seed::exchange);
+        } catch (ProblemException refused) {
+            if (PlanStart.passes(refused)) {
+                throw refused;
+            }
+            keepsSeed = true;
+            works.discard(store, loop, seed.volume());
+            Words why = SiteText.SEED_KEPT.of(order.newName(), Words.of(refused));
+            tasks.advance(task, withWarning(why), "RecoverReplica", _ -> List.of());
+        }
+    }
+
+    private List<String> withWarning(Words more) {
+        Words all = SiteText.heard(task.references().getLast()) instanceof Words former
+                ? Words.joined(List.of(former, more))
+                : more;
+        return order.references(Step.RELEASED, all, pointMillis());
     }
 
     private Progress start(State state, Vm vm) {

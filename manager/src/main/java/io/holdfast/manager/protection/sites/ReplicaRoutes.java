@@ -22,6 +22,7 @@ import io.holdfast.manager.protection.backups.RecoveryPlanJson;
 import io.holdfast.manager.protection.sites.retention.Retention;
 import io.holdfast.manager.protection.sites.seeds.ReplicaSeeds;
 import io.holdfast.manager.storage.volumes.VolumeTask;
+import io.holdfast.manager.storage.volumes.VolumeWorks;
 import io.holdfast.protocol.agent.PointEdit;
 import io.holdfast.protocol.agent.ReceiverStatus;
 import io.holdfast.protocol.agent.ReplicaPoint;
@@ -53,7 +54,7 @@ final class ReplicaRoutes {
         this.sites = sites;
     }
 
-    static void add(Sites sites, Reports reports, ReplicaSeeds seeds) {
+    static void add(Sites sites, Reports reports, ReplicaSeeds seeds, VolumeWorks works) {
         ReplicaRoutes routes = new ReplicaRoutes(sites, seeds);
         Tasks tasks = sites.frame().tasks();
         Jobs<String> jobs = sites.frame().workers().jobs("replica-recovery");
@@ -64,7 +65,7 @@ final class ReplicaRoutes {
                 TaskKind.REPLICA_RECOVERY,
                 task -> jobs.begin(task.id(), () -> {
                     try {
-                        new ReplicaRecovery(sites, task)
+                        new ReplicaRecovery(sites, works, task)
                                 .drive(reports, progress -> routes.shown.put(task.id(), progress));
                     } finally {
                         routes.shown.remove(task.id());

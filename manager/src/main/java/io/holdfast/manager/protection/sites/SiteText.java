@@ -107,6 +107,7 @@ enum SiteText implements Catalogue {
     FROM_DISKS,
     STARTING_VM,
     NOT_RECOVERED,
+    SEED_KEPT,
     NO_LEASE,
     THAWED,
     NONE_FROZEN,

@@ -74,7 +74,7 @@ public final class SitesFeature {
         PlanRoutes orders = new PlanRoutes(sites, runs, leases);
         frame.serve(orders.routes());
         ReplicaDrills.add(orders, readiness);
-        ReplicaRoutes.add(sites, reports, new ReplicaSeeds(repositories, backups));
+        ReplicaRoutes.add(sites, reports, new ReplicaSeeds(repositories, backups), volumes.works());
         frame.serve(List.of(Route.get("/recovery-plans/{plan}/rpo-history", watch::showHistory)));
         frame.serve(List.of(Route.get(PeerLine.PATH, context -> line.answer(context, word))));
         return new PlanEdits(sites, line, new PlanView(sites, leases), isBackupPlan);

@@ -55,6 +55,16 @@ class PlatformMeaningsTest extends CallersFolder {
     }
 
     @Test
+    void aFileOfProxmoxThatCouldBeArmSaysThatX86IsAssumed() throws IOException {
+        String advice = "arch: aarch64";
+        assertThat(notes(proxmox("bios: ovmf", "cpu: host"))).contains("taken to be x86", advice);
+        for (String telling : List.of("arch: x86_64", advice, "machine: q35", "machine: virt", "cpu: x86-64-v2-AES")) {
+            assertThat(notes(proxmox("bios: ovmf", telling))).as(telling).doesNotContain(advice);
+        }
+        assertThat(notes(proxmox("bios: seabios"))).doesNotContain(advice);
+    }
+
+    @Test
     void machineOfProxmoxTellsArmAndWindows7HasNoFurtherPorts() throws IOException {
         assertThat(proxmox("machine: virt", "scsi0: s:a").hardware().machine()).isEqualTo("virt");
 
