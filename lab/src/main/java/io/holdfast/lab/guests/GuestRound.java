@@ -16,6 +16,7 @@ import io.holdfast.lab.system.Shell;
 import io.holdfast.lab.system.Waiting;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,18 @@ import java.util.function.Supplier;
 
 /** The life of a Debian guest with two disks and two adapters. After each step it says from inside what it has. */
 final class GuestRound {
-    /** In the order in which they are played. The imported guest has no cloud-init any more, so it comes last. */
-    static final List<String> CASES =
-            List.of("rescue", "revert-memory", "clone", "restore", "revert", "failover", "slow-boot", "import");
+    /** In the order in which they are played. The last three need the original off, and the very last deletes it. */
+    static final List<String> CASES = List.of(
+            "rescue",
+            "revert-memory",
+            "clone",
+            "restore",
+            "revert",
+            "failover",
+            "slow-boot",
+            "template",
+            "import-beside",
+            "import");
 
     private static final String VM = "web1";
     private static final String ADDRESS = Network.BUSINESS.address(50);
@@ -42,6 +52,7 @@ final class GuestRound {
     private final String gateway;
     private final DhcpServer dhcp;
     private final InsideView web;
+    private boolean off;
 
     GuestRound(RealGuestTrial trial) {
         this.trial = trial;
@@ -76,7 +87,9 @@ final class GuestRound {
             case "revert" -> this::revertDisks;
             case "failover" -> this::failOver;
             case "slow-boot" -> this::cureSlowBoot;
-            default -> this::exportAndImport;
+            case "template" -> this::deployTemplate;
+            case "import-beside" -> this::importBeside;
+            default -> this::importInPlace;
         };
     }
 
@@ -97,6 +110,7 @@ final class GuestRound {
                 .expect("awaited", "eth0")
                 .expect("disks", "2G 64M")
                 .expect("root", "2G")
+                .expect("netplan", "50-cloud-init.yaml")
                 .expect("users", SshGuest.USER)
                 .expect("menu", "0")
                 .expect("failed", "")
@@ -143,8 +157,12 @@ final class GuestRound {
         setMenu(2);
         writeNotes("cloned");
         type("vm clone %s web2 --customize --address %s/24 --gateway %s".formatted(VM, CUSTOMIZED_ADDRESS, gateway));
-        InsideView clone = web.copyAs("web2").expect("menu", "1").expectNew("machine", "key", "boot");
+        InsideView clone = web.copyAs("web2")
+                .expect("menu", "1")
+                .expect("netplan", "50-holdfast.yaml")
+                .expectNew("machine", "key", "boot");
         setMenu(0);
+        String found;
         try {
             start(clone, CUSTOMIZED_ADDRESS);
             patiently(BOOT_MILLIS, () -> {
@@ -159,9 +177,31 @@ final class GuestRound {
                     "the customization",
                     "done",
                     lab.client().get("/vms/web2/customization").path("state").asText());
-            return check(clone) + "; " + check(web);
+            found = check(clone) + "; " + check(web);
         } finally {
             cluster.stop("web2");
+        }
+        return found + "; " + bootWithoutSeed(clone);
+    }
+
+    /** The plain clone of a customized guest has no seed. Cloud-init runs all the same, and must change nothing. */
+    private String bootWithoutSeed(InsideView customized) {
+        type("vm clone " + customized.vm() + " web5");
+        InsideView copy = customized.copyAs("web5").expectNew("boot");
+        try {
+            start(copy, customized.expected("name"), CUSTOMIZED_ADDRESS);
+            String found = check(copy);
+            same("cloud-init's instance", "iid-datasource-none", copy.run("cat /var/lib/cloud/data/instance-id"));
+            String clean = """
+                    cloud-init clean >/dev/null 2>&1
+                    echo $(ls /etc/netplan) $(ls /etc/cloud/cloud.cfg.d | grep holdfast)""";
+            same(
+                    "what cloud-init gets back",
+                    "50-cloud-init.yaml",
+                    patiently(2 * CHANGE_MILLIS, () -> copy.run(clean)));
+            return "without a seed, " + found;
+        } finally {
+            cluster.stop("web5");
         }
     }
 
@@ -176,17 +216,20 @@ final class GuestRound {
                         "/backup-repositories/nas",
                         Map.of("location", folder.resolve("store/nas").toString(), "password", "a long passphrase"));
         type("vm-backup create " + VM);
-        InsideView copy = web.copyAs("web3").expectNew("key", "boot");
+        InsideView copy = web.copyAs("web3");
         writeNotes("later");
         type("vm-backup restore " + VM + " --name web3");
-        String found;
+        return bootWithNewSeed(copy) + "; " + borrowDisk("web3");
+    }
+
+    /** A copy with new MAC addresses gets its own name and keys from cloud-init, and its addresses by DHCP. */
+    private String bootWithNewSeed(InsideView copy) {
         try {
-            start(copy, dhcp.reserve(macs("web3").getFirst()));
-            found = check(copy);
+            start(copy.expectNew("key", "boot"), dhcp.reserve(macs(copy.vm()).getFirst()));
+            return check(copy);
         } finally {
-            cluster.stop("web3");
+            cluster.stop(copy.vm());
         }
-        return found + "; " + borrowDisk("web3");
     }
 
     private String borrowDisk(String owner) {
@@ -285,13 +328,40 @@ final class GuestRound {
         }));
     }
 
-    private String exportAndImport() {
-        writeNotes("exported");
-        type("vm stop " + VM);
+    private void shutDown() {
+        if (!off) {
+            writeNotes("final");
+            type("vm stop " + VM);
+            off = true;
+        }
         cluster.awaitState(VM, "stopped");
+    }
+
+    private String deployTemplate() {
+        shutDown();
+        type("template create " + VM + " golden");
+        type("template deploy golden web6");
+        return bootWithNewSeed(web.copyAs("web6"));
+    }
+
+    private Path export() {
+        shutDown();
         Path ova = folder.resolve("web1.ova");
+        if (!Files.exists(ova)) {
+            type("vm export " + VM + " " + ova);
+        }
+        return ova;
+    }
+
+    private String importBeside() {
+        type("import " + export() + " --name web7 --datastore store");
+        return bootWithNewSeed(web.copyAs("web7"));
+    }
+
+    /** With its own MAC addresses the guest keeps its name, address, users and keys. */
+    private String importInPlace() {
+        Path ova = export();
         String uuid = lab.client().vm(VM).id();
-        type("vm export " + VM + " " + ova);
         type("vm delete " + VM);
         type("import " + ova + " --name web4 --datastore store --start");
         InsideView imported = web.copyAs("web4").expect("uuid", uuid);
@@ -301,8 +371,12 @@ final class GuestRound {
 
     /** Starts a guest that has new adapters, and must take its VM's name. */
     private void start(InsideView guest, String firstAddress) {
+        start(guest, guest.vm(), firstAddress);
+    }
+
+    private void start(InsideView guest, String name, String firstAddress) {
         List<String> macs = macs(guest.vm());
-        guest.expect("name", guest.vm())
+        guest.expect("name", name)
                 .expect("uuid", lab.client().vm(guest.vm()).id())
                 .expect("macs", String.join(" ", macs))
                 .expect("addresses", firstAddress + "/24 " + dhcp.reserve(macs.getLast()) + "/24");

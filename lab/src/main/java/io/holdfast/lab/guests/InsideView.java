@@ -24,6 +24,7 @@ final class InsideView {
             echo disks=$(lsblk -dnro RO,SIZE -x HCTL | sed -n 's/^0 //p')
             echo root=$(df -BG --output=size / | tail -n 1 | tr -d " ")
             echo notes=$(cat /note /data/note)
+            echo netplan=$(ls /etc/netplan)
             echo users=$(ls /home)
             echo "menu=$(sed -n 's/^ *set timeout=//p' /boot/grub/grub.cfg | tail -n 1)"
             echo "uuid=$(cat /sys/class/dmi/id/product_uuid)"

@@ -20,8 +20,8 @@ final class InstallerNetworks {
         """;
 
     /**
-     * With the file {@code lab-networkd}, {@code server-init.sh} sets no address. Networkd waits for udev unless /sys is
-     * read-only.
+     * With the file {@code lab-networkd}, {@code server-init.sh} sets no address. Networkd waits for udev unless /sys
+     * is read-only.
      */
     private static final String ENABLE = """
         touch /etc/lab-networkd

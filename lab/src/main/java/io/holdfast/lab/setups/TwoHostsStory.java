@@ -22,7 +22,9 @@ public final class TwoHostsStory extends SetupStory {
     /** Longer than the patience, so that a restart that the fault would cause has come. */
     private static final long WATCH_MILLIS = 20_000;
 
-    /** An OSD that Ceph has given up waits ten minutes for its peers, and then starts. The split outlasts that twice. */
+    /**
+     * An OSD that Ceph has given up waits ten minutes for its peers, and then starts. The split outlasts that twice.
+     */
     private static final long SPLIT_MILLIS = 25 * 60_000;
 
     private static final long LOSER_REBOOTS_AFTER_MILLIS = 12 * 60_000;
@@ -153,7 +155,8 @@ public final class TwoHostsStory extends SetupStory {
         String result = failedOver(guests, loser, winner, began, "split");
         long restarted = SetupGuests.now();
         cluster.hypervisors()
-                .forEach(host -> host.type("systemctl disable --now holdfast-supervisor; systemctl stop holdfast-manager"));
+                .forEach(host ->
+                        host.type("systemctl disable --now holdfast-supervisor; systemctl stop holdfast-manager"));
         keepWriting(guests, began + LOSER_REBOOTS_AFTER_MILLIS);
         loser.powerCut();
         loser.powerOn();
@@ -191,7 +194,8 @@ public final class TwoHostsStory extends SetupStory {
         mend(cluster, guests);
         List<DebianServer> machines = Stream.concat(cluster.hypervisors().stream(), Stream.of(cluster.witness()))
                 .toList();
-        Parallel.run(machines.stream().<Runnable>map(machine -> machine::powerLoss).toList());
+        Parallel.run(
+                machines.stream().<Runnable>map(machine -> machine::powerLoss).toList());
         for (DebianServer machine : machines) {
             machine.restorePower();
             Stream.of(Network.values()).forEach(machine::pull);
@@ -201,7 +205,8 @@ public final class TwoHostsStory extends SetupStory {
         machines.forEach(machine -> Stream.of(Network.values()).forEach(machine::insert));
         cluster.hypervisors().forEach(home -> guests.awaitRestart(home, linked));
         long millis = cluster.hypervisors().stream()
-                .mapToLong(home -> guests.timeline(home).bootsAfter(linked).getFirst().at() - linked)
+                .mapToLong(home ->
+                        guests.timeline(home).bootsAfter(linked).getFirst().at() - linked)
                 .max()
                 .orElseThrow();
         figures.put("lateSwitchFirstWriteMillis", millis);

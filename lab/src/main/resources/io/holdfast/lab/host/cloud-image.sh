@@ -54,8 +54,9 @@ printf '[Service]\nExecStart=\nExecStart=udevadm trigger --action=add %s\n' \
   "$(echo --subsystem-match={virtio,virtio-ports,block,net,acpi,input})" >root/etc/systemd/system/systemd-udev-trigger.service.d/lab.conf
 # Cloud-init does without this, and it takes seconds to load.
 rm -r root/usr/lib/python3/dist-packages/jsonschema
+# With a single source before None, cloud-init runs also without data. That is the harder case for a copy.
 cat >root/etc/cloud/cloud.cfg.d/90_lab.cfg <<X
-datasource_list: [NoCloud, ConfigDrive, None]
+datasource_list: [NoCloud, None]
 ssh_genkeytypes: [ed25519]
 cloud_config_modules: [set-passwords, runcmd]
 cloud_final_modules: [scripts-user, final-message]
