@@ -305,7 +305,8 @@ public final class ManagerLink implements Runnable {
                             .getKeysList()
                             .forEach(key ->
                                     VolumeKeys.add(key.getId(), key.getSecret().toByteArray()));
-                case ENCRYPTED_VMS -> ConsoleLogs.forgetPlain(message.getEncryptedVms().getVmIdsList());
+                case ENCRYPTED_VMS ->
+                    ConsoleLogs.forgetPlain(message.getEncryptedVms().getVmIdsList());
                 case VM_COPY -> receiver.keep(message.getVmCopy());
                 case CERTIFICATE -> certificate.renew(message.getCertificate()).ifPresent(ManagerLink.this::certified);
                 case AUTHORITIES ->

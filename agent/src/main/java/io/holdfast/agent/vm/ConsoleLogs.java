@@ -53,9 +53,7 @@ public final class ConsoleLogs {
 
     /** Deletes what these encrypted VMs have said here while they were plain. */
     public static void forgetPlain(List<String> vmIds) {
-        Set<String> uuids = vmIds.stream()
-                .map(DomainXml::uuid)
-                .collect(Collectors.toSet());
+        Set<String> uuids = vmIds.stream().map(DomainXml::uuid).collect(Collectors.toSet());
         try {
             deletePlain(Files.createDirectories(DIRECTORY), Files.createDirectories(MEMORY), uuids);
         } catch (IOException e) {

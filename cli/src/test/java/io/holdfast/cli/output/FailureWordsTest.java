@@ -70,8 +70,8 @@ class FailureWordsTest {
 
     private static boolean hasSentence(String code) {
         return TOKEN.matcher(code)
-                        .results()
-                        .anyMatch(token -> SENTENCE.matcher(token.group()).find());
+                .results()
+                .anyMatch(token -> SENTENCE.matcher(token.group()).find());
     }
 
     private boolean fits(List<String> arguments) {

@@ -102,7 +102,8 @@ public final class MigrationXml {
             // The target weighs the guest among its own. Libvirt would refuse it on a host that can't.
             Dom.elements(document.getDocumentElement(), "cputune")
                     .forEach(e -> e.getParentNode().removeChild(e));
-            // The target confines the guest as it does its own. Libvirt would refuse the label of a driver that it lacks.
+            // The target confines the guest as it does its own. Libvirt would refuse the label of a driver that it
+            // lacks.
             Dom.elements(document.getDocumentElement(), "seclabel").stream()
                     .filter(label -> label.getAttribute("type").equals("dynamic")
                             && !label.getAttribute("model").equals("dac"))

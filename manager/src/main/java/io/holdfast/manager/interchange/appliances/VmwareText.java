@@ -18,8 +18,10 @@ final class VmwareText {
     /** Refuses bytes that are no characters in that encoding. */
     static String of(String name, byte[] content) {
         try {
-            return SavedText.plain(
-                    encoding(content).newDecoder().decode(ByteBuffer.wrap(content)).toString());
+            return SavedText.plain(encoding(content)
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(content))
+                    .toString());
         } catch (IOException | UnsupportedCharsetException unreadable) {
             throw ApplianceText.ENCODING.refusal(name);
         }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells each host which VMs are encrypted, so that it deletes the serial logs that they have left on its disk while they
- * were plain. A VM may have run on any host, also in another cluster, and that host may be away for long.
+ * Tells each host which VMs are encrypted, so that it deletes the serial logs that they have left on its disk while
+ * they were plain. A VM may have run on any host, also in another cluster, and that host may be away for long.
  */
 final class PlainConsoleLogs {
     private static final Duration LOOK = Duration.ofSeconds(30);
@@ -63,7 +63,8 @@ final class PlainConsoleLogs {
                 ? last
                 : new Told(Set.of(), Set.of(), now);
         List<String> news = encrypted.stream()
-                .filter(id -> !before.encrypted().contains(id) || before.running().contains(id))
+                .filter(id ->
+                        !before.encrypted().contains(id) || before.running().contains(id))
                 .filter(id -> !running.contains(id))
                 .map(VmId::value)
                 .toList();
