@@ -39,7 +39,7 @@ class ChineseFailuresTest {
             vm sta a | " or " | " 或 "
             vm show | Missing required parameter: 'NAME' | 缺少必需的参数：'NAME'
             vm password | Missing required parameters: | 缺少必需的参数：'NAME', 'USER'
-            host confirm-isolation a | Missing required option: | 缺少必需的选项：'--confirm
+            host confirm-isolation a --reason x | Missing required option: | 缺少必需的选项：'--confirm
             vm set a --notes | Expected parameter for option '--notes' | 选项 '--notes' 缺少值
             vm set a --notes x --notes y | should be specified only once | 只能指定一次
             vm set a --cpu-shares high | 'high' is not a whole number | 选项 '--cpu-shares' 的值无效：“high”不是整数

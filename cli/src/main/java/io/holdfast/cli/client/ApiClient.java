@@ -412,7 +412,7 @@ public final class ApiClient implements AutoCloseable {
         URI other = leader;
         if (status != STANDBY_STATUS
                 || other == null
-                || !Problem.of(status, body).code().equals("not-leader")) {
+                || !Problem.of(status, body, language).code().equals("not-leader")) {
             return false;
         }
         server = other;
