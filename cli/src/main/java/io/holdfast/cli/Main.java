@@ -46,6 +46,7 @@ import io.holdfast.cli.monitoring.VerifyCommand;
 import io.holdfast.cli.network.HostNetworkCommands;
 import io.holdfast.cli.network.PortGroupCommands;
 import io.holdfast.cli.network.SwitchCommands;
+import io.holdfast.cli.output.Failure;
 import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Terminal;
 import io.holdfast.cli.output.Words;
@@ -130,6 +131,10 @@ public final class Main {
         }
         List<String> arguments;
         try {
+            // The JVM puts this character for bytes that are no text in the locale's encoding.
+            if (String.join("", typed).contains("\uFFFD")) {
+                throw new Failure("input.terminalEncoding");
+            }
             arguments = ArgumentFiles.expanded(
                     List.of(typed), named -> commandLine(new Holdfast(terminal, environment), named));
         } catch (IOException unreadable) {

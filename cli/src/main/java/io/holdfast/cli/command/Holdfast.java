@@ -133,7 +133,11 @@ public final class Holdfast implements Runnable {
 
     /** The environment variable's value, or empty. */
     public String environment(String name) {
-        return environment.get(name);
+        String value = environment.get(name);
+        if (value.contains("\uFFFD")) {
+            throw wrong("input.variableEncoding", name);
+        }
+        return value;
     }
 
     /** A file that an option names. */

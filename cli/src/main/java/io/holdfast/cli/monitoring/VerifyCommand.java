@@ -5,6 +5,7 @@ import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.command.Holdfast;
 import io.holdfast.cli.command.Session;
 import io.holdfast.cli.command.View;
+import io.holdfast.cli.output.Sentence;
 import io.holdfast.cli.output.Cell;
 import io.holdfast.cli.output.Style;
 import io.holdfast.cli.output.Table;
@@ -92,7 +93,7 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (NoSuchFileException missing) {
             throw root.wrong("file.missing", file);
         } catch (IOException unreadable) {
-            throw root.wrong("file.unreadable", file, unreadable.getMessage());
+            throw root.wrong("file.unreadable", file, Sentence.reason(unreadable));
         }
     }
 

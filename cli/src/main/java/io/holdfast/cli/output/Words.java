@@ -44,9 +44,12 @@ public final class Words {
         }
     }
 
-    /** {@code zh} when the environment's locale is Chinese, else {@code en}. POSIX order: LC_ALL, LC_MESSAGES, LANG. */
+    /**
+     * {@code zh} when the environment's locale is Chinese, else {@code en}. The order is that of POSIX, after the locale
+     * that the start script has replaced.
+     */
     public static String languageOf(UnaryOperator<String> environment) {
-        for (String name : new String[] {"LC_ALL", "LC_MESSAGES", "LANG"}) {
+        for (String name : new String[] {"HOLDFAST_CLI_LOCALE", "LC_ALL", "LC_MESSAGES", "LANG"}) {
             String locale = environment.apply(name);
             if (!locale.isEmpty()) {
                 return locale.toLowerCase(Locale.ROOT).startsWith("zh") ? "zh" : "en";
