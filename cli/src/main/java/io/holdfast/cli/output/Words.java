@@ -45,8 +45,8 @@ public final class Words {
     }
 
     /**
-     * {@code zh} when the environment's locale is Chinese, else {@code en}. The order is that of POSIX, after the locale
-     * that the start script has replaced.
+     * {@code zh} when the environment's locale is Chinese, else {@code en}. The order is that of POSIX, after the
+     * locale that the start script has replaced.
      */
     public static String languageOf(UnaryOperator<String> environment) {
         for (String name : new String[] {"HOLDFAST_CLI_LOCALE", "LC_ALL", "LC_MESSAGES", "LANG"}) {
