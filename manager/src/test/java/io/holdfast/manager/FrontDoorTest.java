@@ -27,6 +27,7 @@ class FrontDoorTest {
     private static Answer send(int port, String head, byte... body) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.setSoTimeout(40_000);
+            socket.setSendBufferSize(8192);
             socket.getOutputStream().write(head.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1));
             socket.getOutputStream().write(body);
             socket.getOutputStream().flush();
@@ -120,6 +121,8 @@ class FrontDoorTest {
             refused(post(port, JSON + "Transfer-Encoding: chunked\n", bytes("zz\r\n{}\r\n")), 400, "body-unreadable");
             refused(drip(port), 408, "body-slow");
             refused(post(port, JSON, new byte[65 * 1024]), 413, "body-large");
+            // More than the sockets hold, so the client still writes when the length is known.
+            refused(post(port, JSON, new byte[1 << 20]), 413, "body-large");
             String chunk = "10400\r\n" + " ".repeat(0x10400) + "\r\n0\r\n\r\n";
             refused(post(port, JSON + "Transfer-Encoding: chunked\n", bytes(chunk)), 413, "body-large");
             refused(get(port, "/api/v1/hosts/%zz", "Host: localhost\n"), 400, "http-refused");

@@ -7,6 +7,7 @@ import io.javalin.http.Handler;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.HttpStatus;
 import io.javalin.http.RedirectResponse;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -31,6 +32,9 @@ public final class FrontDoor implements Handler {
 
     /** But for this one, which holds the description of an appliance. Its route reads it, once the caller is known. */
     public static final String LARGE_BODY = "/imports/files/preview";
+
+    /** A larger body is refused unread, so that it holds no thread for long. */
+    private static final int MAX_DISCARDED_BYTES = 1 << 20;
 
     private static final int TOO_LARGE = 413;
 
@@ -174,6 +178,7 @@ public final class FrontDoor implements Handler {
     /** Read here, so that one that breaks off is found before anything is done. */
     private static byte[] body(Context context) {
         if (context.req().getContentLengthLong() > MOST_BODY_BYTES) {
+            discardBody(context);
             throw ProblemException.of(ProblemText.BODY_LARGE);
         }
         try {
@@ -186,6 +191,19 @@ public final class FrontDoor implements Handler {
                 throw ProblemException.of(ProblemText.BODY_SLOW);
             }
             throw ProblemException.of(ProblemText.BODY_UNREADABLE);
+        }
+    }
+
+    /** A client that still writes when the connection closes sees a broken pipe instead of the refusal. */
+    private static void discardBody(Context context) {
+        long length = context.req().getContentLengthLong();
+        if (length > MAX_DISCARDED_BYTES || context.header("Expect") != null) {
+            return;
+        }
+        try {
+            context.req().getInputStream().skipNBytes(length);
+        } catch (IOException | HttpException.RuntimeException brokenOff) {
+            throw ProblemException.of(ProblemText.BODY_LARGE);
         }
     }
 
