@@ -18,6 +18,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.compute.vmdefinition.Inheritance;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
+import io.holdfast.manager.compute.vms.RecoveredSeed;
 import io.holdfast.manager.compute.vms.VmText;
 import io.holdfast.manager.frame.commit.Commits;
 import io.holdfast.manager.frame.engine.ClusterLoop;

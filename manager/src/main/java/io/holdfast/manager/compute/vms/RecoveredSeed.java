@@ -1,4 +1,4 @@
-package io.holdfast.manager.protection.sites;
+package io.holdfast.manager.compute.vms;
 
 import io.holdfast.core.Request;
 import io.holdfast.core.State;
@@ -7,7 +7,6 @@ import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeId;
-import io.holdfast.manager.compute.vms.CloudInit;
 import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.storage.volumes.SnapshotWorks;
 import io.holdfast.manager.storage.volumes.VolumeNames;
@@ -23,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The cloud-init data of a replica that has become a new VM. Those of its original would set up none of its adapters,
  * which have new MAC addresses.
  */
-record RecoveredSeed(Vm vm, Disk former, Volume volume) {
+public record RecoveredSeed(Vm vm, Disk former, Volume volume) {
     /** Null: this VM needs none, or has it. */
-    static @Nullable RecoveredSeed of(State state, Vm vm) {
+    public static @Nullable RecoveredSeed of(State state, Vm vm) {
         if (!vm.usesCloudInit() || vm.nics().isEmpty()) {
             return null;
         }
@@ -46,7 +45,7 @@ record RecoveredSeed(Vm vm, Disk former, Volume volume) {
     }
 
     /** May be repeated. */
-    void make(VolumeWorks works, SnapshotWorks.Store store, ClusterLoop loop) {
+    public void make(VolumeWorks works, SnapshotWorks.Store store, ClusterLoop loop) {
         if (volume.stage() != Volume.Stage.READY) {
             store.carryOut(
                     "FinishVolume",
@@ -55,7 +54,7 @@ record RecoveredSeed(Vm vm, Disk former, Volume volume) {
     }
 
     /** Puts it in the place of the former seed, whose file {@code LeftoverTimer} removes. */
-    List<Request> exchange(State state) {
+    public List<Request> exchange(State state) {
         Vm now = state.vms().getOrDefault(vm.id(), vm);
         Disk seed = new Disk(Disk.SEED, volume.datastore(), volume.file(), volume.sizeBytes(), true, volume.format());
         Vm changed = now.withOrigin(now.origin().withAddress(""))
