@@ -53,5 +53,16 @@ export function useOutcome() {
     return bad.length === 0;
   }
 
-  return { done, failed, each };
+  /** As `each`, but the refusal of a single thing is thrown, so that its dialog shows it and keeps what was typed. */
+  async function eachOfDialog<T extends Thing>(
+    label: string,
+    things: readonly T[],
+    run: (thing: T) => Promise<unknown>,
+  ) {
+    const only = things.length === 1 ? things[0] : undefined;
+    const answer = only && (await run(only));
+    await each(label, things, async (thing) => (only ? answer : run(thing)));
+  }
+
+  return { done, failed, each, eachOfDialog };
 }

@@ -116,7 +116,7 @@ export function MoveVms({ things, onClose }: Of<Vm>) {
   const label = t("folders.moveVms");
   const subject = things.length === 1 ? nameOf(first) : t("actions.many", { number: things.length });
   const send = async ({ folder }: { folder: string | null }) => {
-    await outcome.each(label, things, (vm) => moveVm(vm, folder));
+    await outcome.eachOfDialog(label, things, (vm) => moveVm(vm, folder));
     return null;
   };
   return (

@@ -63,7 +63,7 @@ function PlaceDialog({ things: hosts, onClose, level }: Props & { level: "rack" 
   const outcome = useOutcome();
   const known = new Set(useLive().clusters.flatMap((cluster) => cluster[`${level}s`]));
   const save = async (typed: { rack?: string; site?: string }) =>
-    void (await outcome.each(words.t(`hostAction.${level}`), hosts, (host) =>
+    void (await outcome.eachOfDialog(words.t(`hostAction.${level}`), hosts, (host) =>
       change(host, { [level]: (typed[level] ?? "").trim() }),
     ));
   return (

@@ -29,8 +29,7 @@ export function VmDialog<T extends Thing, Values extends object>({ things, label
   const only = things.length === 1 ? things[0] : undefined;
   const name = only ? nameOf(only) : words.t("vmPage.many", { number: things.length });
   const save = async (values: Values, changed: Partial<Values>) => {
-    const answer = only && (await send(only, values, changed));
-    await outcome.each(label, things, async (thing) => (only ? answer : send(thing, values, changed)));
+    await outcome.eachOfDialog(label, things, (thing) => send(thing, values, changed));
     return undefined;
   };
   return (
