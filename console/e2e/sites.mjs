@@ -55,7 +55,7 @@ async function pause() {
   await east.is("primary");
   await east.action("pause", east.plan);
   await east.press("siteActions POST /recovery-plans/{plan}/actions/pause", east.agree);
-  await west.sees(/recovery-plan resume shop/, west.plan);
+  await west.sees(/请在主站点/, west.plan);
   await east.plan.getByText(east.text("sites.rpoHistory")).click();
   await east.sees(/missed for/, east.plan);
   await east.picture("sites-paused");
