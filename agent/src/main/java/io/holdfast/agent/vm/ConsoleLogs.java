@@ -10,6 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,6 +38,10 @@ public final class ConsoleLogs {
     /** QEMU's own, where its profile of AppArmor allows it. */
     private static final Path SOCKETS = Path.of("/var/lib/libvirt/qemu");
 
+    /** The order comes on the thread that also takes the grants, which a hanging disk must not hold up. */
+    private static final Executor DELETER = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("console-logs").factory());
+
     private ConsoleLogs() {}
 
     public static Path of(String domain, boolean encrypted) {
@@ -51,14 +57,16 @@ public final class ConsoleLogs {
         deletePlain(Files.createDirectories(DIRECTORY), Files.createDirectories(MEMORY), Set.of(run.uuid()));
     }
 
-    /** Deletes what these encrypted VMs have said here while they were plain. */
+    /** Deletes what these encrypted VMs have said here while they were plain. Returns at once. */
     public static void forgetPlain(List<String> vmIds) {
-        Set<String> uuids = vmIds.stream().map(DomainXml::uuid).collect(Collectors.toSet());
-        try {
-            deletePlain(Files.createDirectories(DIRECTORY), Files.createDirectories(MEMORY), uuids);
-        } catch (IOException e) {
-            LOG.warn("the serial logs of encrypted VMs can't be deleted: {}", e.getMessage());
-        }
+        DELETER.execute(() -> {
+            Set<String> uuids = vmIds.stream().map(DomainXml::uuid).collect(Collectors.toSet());
+            try {
+                deletePlain(Files.createDirectories(DIRECTORY), Files.createDirectories(MEMORY), uuids);
+            } catch (IOException e) {
+                LOG.warn("the serial logs of encrypted VMs can't be deleted: {}", e.getMessage());
+            }
+        });
     }
 
     static void deletePlain(Path disk, Path memory, Set<String> uuids) throws IOException {
