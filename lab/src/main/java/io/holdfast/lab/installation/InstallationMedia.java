@@ -51,7 +51,9 @@ public final class InstallationMedia {
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "bash",
                 "-ec",
-                "cd \"$0\"; bash packaging/distribution.sh --no-archive " + options
+                // The version is read once, because an edit of the checkout changes it.
+                "cd \"$0\"; set -- \"$1\" \"${2:-$(packaging/version.sh)}\";"
+                        + " bash packaging/distribution.sh --no-archive " + options
                         + " \"$@\"; bash packaging/debian.sh \"$@\"",
                 programs.home().toString(),
                 folder,
