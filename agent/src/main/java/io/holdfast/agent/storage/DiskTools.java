@@ -56,7 +56,40 @@ public final class DiskTools {
             }
             return ended.said().strip();
         } catch (Program.TooLate e) {
-            throw new IOException("the storage doesn't answer within " + limitSeconds + " s", e);
+            throw new NoAnswerException(limitSeconds, e);
+        }
+    }
+
+    private static final class NoAnswerException extends IOException {
+        NoAnswerException(long limitSeconds, Throwable cause) {
+            super("the storage doesn't answer within " + limitSeconds + " s", cause);
+        }
+    }
+
+    /** Runs short tools that change nothing. */
+    public interface Query<T> {
+        T ask() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Repeats a query while the storage does not answer it, for as long as {@link #work} would wait. The last step of a
+     * long copy must outlast the same pauses as the copy, such as the 90 s for which a restarted NFS server gives no
+     * lock.
+     */
+    public static <T> T patiently(Query<T> query) throws IOException, InterruptedException {
+        return patiently(query, STANDSTILL);
+    }
+
+    static <T> T patiently(Query<T> query, Duration patience) throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        while (true) {
+            try {
+                return query.ask();
+            } catch (NoAnswerException silent) {
+                if (System.nanoTime() - begun >= patience.toNanos()) {
+                    throw new IOException("the storage has not answered for " + patience.toSeconds() + " s", silent);
+                }
+            }
         }
     }
 

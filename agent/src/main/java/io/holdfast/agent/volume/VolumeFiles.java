@@ -284,11 +284,12 @@ public final class VolumeFiles {
                 copy(stored.source(), stored.sizeBytes(), false, Spool.converter(Drivers.of(datastore)));
             }
             store.complete(name);
-            var content = content(datastore, name, shared);
+            DiskContent content = DiskTools.patiently(() -> content(datastore, name, shared));
             if (Encryption.of(file) && !inContainer()) {
                 // QEMU refuses a plain file that was put at the draft's path.
                 DiskFormat found = content.getFormat().equals("qcow2") ? DiskFormat.DISK_QCOW2 : DiskFormat.DISK_RAW;
-                long _ = DiskTools.unlockedBytes(inspection.image(datastore, name, found), Drivers.of(datastore));
+                Image image = inspection.image(datastore, name, found);
+                long _ = DiskTools.patiently(() -> DiskTools.unlockedBytes(image, Drivers.of(datastore)));
             }
             require(datastore);
             store.publish(name, file);

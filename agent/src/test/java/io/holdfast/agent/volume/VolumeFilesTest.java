@@ -99,6 +99,22 @@ public class VolumeFilesTest {
     }
 
     @Test
+    void finishedUploadOutlastsAPauseOfItsStorage() throws IOException, InterruptedException {
+        // While this lease is held, every other process waits in its open().
+        String pause = """
+                $SIG{IO} = 'IGNORE'; $| = 1;
+                open F, '+<', shift or die; fcntl F, 1024, 1 or die; print "held\\n"; sleep 12""";
+        try (VolumeFiles.Draft draft = volumes().draft(datastore(), "late", "op", true)) {
+            Path upload = Files.write(draft.path(), new byte[1 << 20]);
+            Process holder = new ProcessBuilder("perl", "-e", pause, upload.toString()).start();
+            assertThat(holder.inputReader().readLine()).isEqualTo("held");
+
+            assertThat(draft.finish("op").getDiskContent().getSizeBytes()).isEqualTo(1 << 20);
+        }
+        assertThat(files()).containsExactly("late");
+    }
+
+    @Test
     void seedIsADiskThatCloudInitReads() throws IOException, InterruptedException {
         MakeSeed.Builder seed = MakeSeed.newBuilder()
                 .setDatastore(datastore())

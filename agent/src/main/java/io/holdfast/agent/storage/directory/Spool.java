@@ -69,7 +69,7 @@ public final class Spool {
     public static Stored stored(Path file) throws IOException, InterruptedException {
         StorageDriver folder = new DirectoryVolumes(Objects.requireNonNull(file.getParent())).driver();
         String name = String.valueOf(file.getFileName());
-        DiskContent content = folder.content(name, false, "");
+        DiskContent content = DiskTools.patiently(() -> folder.content(name, false, ""));
         // The conversion would copy any file of this host that the upload names.
         if (!content.getOtherFile().isEmpty()) {
             throw new IOException("it needs another file, " + content.getOtherFile());
