@@ -35,6 +35,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
@@ -166,6 +168,7 @@ class FullHostTest {
 
         Path reads = directory.resolve("reads.jfr");
         long passes;
+        FutureTask<Long> hunger = new FutureTask<>(() -> longestGapMillis(watchdog, view));
         try (Recording recording = new Recording()) {
             recording
                     .enable("jdk.FileRead")
@@ -174,6 +177,7 @@ class FullHostTest {
                     .with("throttle", "off");
             recording.start();
             passes = keeper.passes();
+            Thread.ofPlatform().daemon().start(hunger);
             ahead.addAndGet(LOSS_MILLIS * 1_000_000L);
             await("a new generation begins only when no guest writes")
                     .atMost(SOON)
@@ -190,6 +194,7 @@ class FullHostTest {
         }
         long fed = Files.size(watchdog);
         await("the watchdog is fed").atMost(SOON).until(() -> Files.size(watchdog) > fed);
+        System.out.printf("%s: the watchdog waited %d ms at most%n", datastore.getLocationCase(), hunger.get());
         long tables = RecordingFile.readAllEvents(reads).stream()
                 .filter(read -> "/proc/net/tcp".equals(read.getString("path")) && read.getBoolean("endOfFile"))
                 .count();
@@ -205,6 +210,20 @@ class FullHostTest {
         assertThat(guests).allMatch(Process::isAlive);
         assertThat(board.keeper().getKilledList()).isEmpty();
         return tables;
+    }
+
+    /** The longest time between two feeds, until the first one in the lease's second generation. */
+    private static long longestGapMillis(Path watchdog, KeeperView view) throws IOException, InterruptedException {
+        long longest = 0;
+        for (boolean last = false; !last; ) {
+            last = view.lease("d1").getGeneration() == 2;
+            long begun = System.nanoTime();
+            for (long fed = Files.size(watchdog); Files.size(watchdog) == fed; ) {
+                Thread.sleep(5);
+            }
+            longest = Math.max(longest, System.nanoTime() - begun);
+        }
+        return TimeUnit.NANOSECONDS.toMillis(longest);
     }
 
     private LeaseKeeper startKeeper(Path watchdog) throws IOException {
