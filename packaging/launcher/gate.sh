@@ -12,7 +12,7 @@ run_gate() {
   fi
   # shellcheck disable=SC2034 # stages.sh reads it
   LAST_SECOND=$CI_LAST_SECOND
-  stage preparation "$QUICK_STAGE_LIMIT" shown_check prepare_stories
+  stage preparation "$QUICK_STAGE_LIMIT" shown_check prepare_stories "$HOLDFAST_HOME/holdfast" lab prepare
   for name in ${SECTION[gate]}; do run_story "$name"; done
 }
 

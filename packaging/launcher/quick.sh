@@ -31,8 +31,8 @@ quick_run() {
   begin_row commands quick_stage commands -T1 "${commands[@]}"
   quick_stage core -T1 "${computing[@]}"
   for module in "${!ASIDE[@]}"; do end_row "$module"; done
-  # Its managers have real threads and sockets, so they get the machine.
-  [[ " $* " != *' manager '* ]] || quick_stage manager -DforkCount=2 manager
+  # Its managers have real threads and sockets, so they get the machine. They wait for a third of their time.
+  [[ " $* " != *' manager '* ]] || quick_stage manager -DforkCount=3 manager
 }
 
 # quick_stage NAME MAVEN_OPTION MODULE...

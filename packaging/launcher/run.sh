@@ -76,6 +76,7 @@ lab_packages() {
   case ${1:-} in fault | status | down) return ;; esac
   printf 'agent\nmanager\nlab\n'
   case ${1:-} in installation | soak) echo "$1" ;; esac
+  [ "${1:-}" != prepare ] || printf 'installation\nkvm\nstorage\nceph\n'
   [ "${1:-}" != walk ] || printf 'planes\nansible\n'
   case ${2:-} in cloud-image | real-guest) echo installation ;; esac
   case ${2:-} in peers | daily-tasks | shared-disks | encryption | arm64) echo "$2" ;; esac

@@ -77,7 +77,8 @@ choose_seed() {
 
 seed_note() { echo "To repeat a story with the seed of this run: HOLDFAST_SEED=$HOLDFAST_SEED ./holdfast test NAME"; }
 
-# All that stories need and that only computes. It is done before the first of them, so that each has the machine to itself.
+# prepare_stories [COMMAND...]: all that stories need and that only computes. It is done before the first of them, so that
+# each has the machine to itself. COMMAND makes more of that kind.
 prepare_stories() {
   require_packages agent manager management lab installation console test stories ansible outlets service peers encryption
   aside hosts make_host_system
@@ -85,6 +86,7 @@ prepare_stories() {
   train agent
   train manager
   train cli
+  "$@" || return
   await_aside hosts
 }
 
@@ -127,7 +129,7 @@ story_limit() { echo $((STORY_SECONDS[$1] * 3 + 300)); }
 
 # play_story NAME [SELECTOR...]: a stage's function. With selectors, only these of the story's tests.
 play_story() {
-  local name=$1 words selectors
+  local name=$1 words selectors forks=1
   shift
   read -ra words <<<"${STORY_COMMAND[$name]}"
   if [ $# -gt 0 ]; then selectors=("$@"); else mapfile -t selectors < <(story_selectors "$name"); fi
@@ -137,10 +139,12 @@ play_story() {
     sh "$HOLDFAST_HOME/lab/src/main/resources/io/holdfast/lab/guest/server-kernel.sh" "$TOOLS/lab/server-kernel"
     ;;
   esac
+  # The agent's small classes mostly wait, each in namespaces and folders of its own.
+  [ "${selectors[*]}" != 'agent/*' ] || forks=2
   case ${words[0]} in
-    junit) junit "${selectors[@]}" ;;
+    junit) junit "-DforkCount=$forks" "${selectors[@]}" ;;
     junit-in-lab) junit "-Djvm=$LAB_JVM" "${selectors[@]}" ;;
-    junit-on-host) HOLDFAST_TEST_JAVA_HOME=$JAVA_HOME junit "-Djvm=$HOST_JVM" "${selectors[@]}" ;;
+    junit-on-host) HOLDFAST_TEST_JAVA_HOME=$JAVA_HOME junit "-DforkCount=$forks" "-Djvm=$HOST_JVM" "${selectors[@]}" ;;
     console) console_tests "${words[1]}" ;;
     *) cd "$HOLDFAST_HOME" && shown_check ./holdfast "${words[@]}" ;;
   esac

@@ -32,6 +32,7 @@ final class StoriesTest {
             "status",
             "down",
             "help",
+            "prepare",
             "soak",
             "run import",
             "bench peers",

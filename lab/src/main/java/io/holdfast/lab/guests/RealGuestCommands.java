@@ -26,7 +26,8 @@ public final class RealGuestCommands {
         return Programs.here().home().resolve(".tools/lab/debian/cloud-image.qcow2");
     }
 
-    private static void makeImage() {
+    /** Makes the image of the real guest, unless it is up to date. */
+    public static void makeImage() {
         try (Progress progress = new Progress(Terminal.standard())) {
             Cluster.step(progress, "cloud image", step -> {
                 String maker = Programs.here().home().resolve(MAKER).toString();

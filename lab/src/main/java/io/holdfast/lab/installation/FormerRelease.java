@@ -39,10 +39,18 @@ public final class FormerRelease {
         return Version.parse(name.split("[-+]", 2)[0]);
     }
 
-    /**
-     * Builds a commit by its own launcher, once, and fills {@link #FOLDER}. This build's packages are in {@code next}.
-     */
+    /** Fills {@link #FOLDER} with what {@link #build} makes of a commit. This build's packages are in {@code next}. */
     public static void prepare(Programs programs, String commit, Path next) {
+        Path built = build(programs, commit);
+        script("""
+                rm -rf "$0" && mkdir -p "$0/packages/next"
+                cp -r "$1/docs" "$1/packages" "$0/"
+                cp "$2"/*.deb "$0/packages/next/"
+                """, programs.home().resolve(FOLDER).toString(), built.toString(), next.toString());
+    }
+
+    /** Builds a commit by its own launcher, once, and gives the folder with its packages and its manual. */
+    public static Path build(Programs programs, String commit) {
         String home = programs.home().toString();
         String id;
         try {
@@ -66,11 +74,7 @@ public final class FormerRelease {
                     mv "$2.new" "$2" && rm -rf "$work"
                     """, home, id, built.toString());
         }
-        script("""
-                rm -rf "$0" && mkdir -p "$0/packages/next"
-                cp -r "$1/docs" "$1/packages" "$0/"
-                cp "$2"/*.deb "$0/packages/next/"
-                """, programs.home().resolve(FOLDER).toString(), built.toString(), next.toString());
+        return built;
     }
 
     /** Outside the checkout: a commit never changes, and CI has a new checkout each time. */

@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
             BenchCommand.class,
             RunCommand.class,
             InstallationCommand.class,
+            PrepareCommand.class,
             Soak.class,
             WalkCommand.class,
             LabLauncher.FaultCommand.class,

@@ -170,11 +170,16 @@ public final class ReferenceCluster {
         }
     }
 
+    /** Makes the usual clean system, unless it is there already. */
+    public static void makeDebian(Programs programs) {
+        InstallationMedia.makeDebian(programs, "trixie", base(programs), PACKAGES);
+    }
+
     private static void makeDebian(Programs programs, Variant variant) {
         if (variant.debian12()) {
             InstallationMedia.makeDebian(programs, "bookworm", List.of(InstalledCeph.PAGE));
         } else {
-            InstallationMedia.makeDebian(programs, "trixie", base(programs), PACKAGES);
+            makeDebian(programs);
         }
     }
 

@@ -3,7 +3,7 @@
 # apt fetches packages. It has Debian's cloud kernel, cloud-init, netplan, ssh and the guest agent, and no user. BIOS, UEFI
 # and Secure Boot boot it. Emulation is slow, so it lacks what only takes time. Does nothing when TARGET is up to date.
 set -euo pipefail
-[ -n "${HOLDFAST_OWN_MOUNTS:-}" ] || HOLDFAST_OWN_MOUNTS=1 exec unshare --mount --propagation private bash "$0" "$@"
+[ -n "${HOLDFAST_OWN_MOUNTS:-}" ] || HOLDFAST_OWN_MOUNTS=1 exec nice unshare --mount --propagation private bash "$0" "$@"
 shopt -s nullglob
 target=$(readlink -m "$1")
 made_of=$(sha256sum <"$0")

@@ -4,7 +4,8 @@
 #   TARGET/ready   a layer over it in which they are installed
 # Does nothing when TARGET is already made of the same parts.
 set -euo pipefail
-if [ "${HOLDFAST_OWN_MOUNTS:-}" != 1 ]; then HOLDFAST_OWN_MOUNTS=1 exec unshare --mount --propagation private bash "$0" "$@"; fi
+# It gives way to the training runs of start-up caches, which have time limits.
+if [ "${HOLDFAST_OWN_MOUNTS:-}" != 1 ]; then HOLDFAST_OWN_MOUNTS=1 exec nice unshare --mount --propagation private bash "$0" "$@"; fi
 shopt -s nullglob
 release=$1 target=$(readlink -m "$2")
 shift 2
