@@ -17,6 +17,8 @@ import java.util.List;
  * frames wait in the queue of a tap, whose reader is stopped.
  */
 public final class StalledSwitch {
+    public static final String NO_WRITE = "the switch has held no write of a guest, so this trial shows nothing";
+
     private static final long LIMIT_MILLIS = 20_000;
 
     /** The receivers need a moment to act on the frames, and their answers need a port to go to. */
@@ -71,9 +73,7 @@ public final class StalledSwitch {
     /** Releases them all. @throws LabException none has held a write of a guest */
     public static void releaseWrites(List<StalledSwitch> switches) {
         switches.forEach(StalledSwitch::release);
-        LabException.require(
-                switches.stream().anyMatch(stalled -> stalled.hasDelivered(RECORD)),
-                "the switch has held no write of a guest, so this trial shows nothing");
+        LabException.require(switches.stream().anyMatch(stalled -> stalled.hasDelivered(RECORD)), NO_WRITE);
     }
 
     private boolean hasDelivered(String text) {
@@ -85,7 +85,7 @@ public final class StalledSwitch {
     }
 
     /** Passes everything on, and goes away. */
-    private void release() {
+    public void release() {
         ProcessTable.signal(relay.pid(), "CONT");
         Waiting.pause(DELIVERY_MILLIS);
         LabException.require(relay.isAlive(), "socat has ended, and the frames of " + bridge + " with it");

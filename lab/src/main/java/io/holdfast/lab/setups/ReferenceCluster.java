@@ -312,7 +312,7 @@ public final class ReferenceCluster {
 
     /** Types the blocks with this name of the page about small clusters. */
     String typeSmall(String name) {
-        ManualPage.variant(programs.home().resolve(SMALL_PAGE), name)
+        ManualPage.variant(manual(SMALL_PAGE), name)
                 .forEach(block -> typist.type(block, machine -> server(machine)::type));
         return "done";
     }
@@ -398,7 +398,7 @@ public final class ReferenceCluster {
                 variant.export()
                         .serve(
                                 nfs.orElseThrow(),
-                                ManualPage.variant(programs.home().resolve(Installation.PAGE), "nfs")
+                                ManualPage.variant(manual(Path.of(Installation.PAGE)), "nfs")
                                         .getFirst()));
     }
 
@@ -408,7 +408,7 @@ public final class ReferenceCluster {
             return "one LUN behind two portals";
         });
         ManualPage.read(
-                        programs.home().resolve(InstalledSan.PAGE),
+                        manual(InstalledSan.PAGE),
                         page -> page.replace(InstalledSan.WWID_ON_PAGE, LioArray.WWID)
                                 .replace("```sh server2 server3", "```sh server1 server2"))
                 .forEach(block -> type(progress, block));
@@ -416,9 +416,14 @@ public final class ReferenceCluster {
     }
 
     private List<ManualPage.Block> blocks(Path page) {
-        return ManualPage.read(programs.home()
+        return ManualPage.read(manual(page));
+    }
+
+    /** That page of the release which the servers get. */
+    private Path manual(Path page) {
+        return programs.home()
                 .resolve(variant.formerRelease() ? FormerRelease.FOLDER : "")
-                .resolve(page));
+                .resolve(page);
     }
 
     private void type(Progress progress, ManualPage.Block block) {

@@ -2,7 +2,6 @@ package io.holdfast.lab.setups;
 
 import io.holdfast.lab.evidence.JournalCheck;
 import io.holdfast.lab.installation.DebianServer;
-import io.holdfast.lab.machines.StalledSwitch;
 import io.holdfast.lab.system.LabException;
 import io.holdfast.lab.system.Waiting;
 import java.time.Duration;
@@ -25,15 +24,6 @@ final class SetupTrial {
     private static final int PAUSES = 20;
     private static final long PAUSE_MILLIS = 3_000;
     private static final long BETWEEN_PAUSES_MILLIS = 12_000;
-
-    /** After 200 ms without an acknowledgement TCP sends nothing new, so the stall begins just before a write. */
-    private static final long STALL_LEAD_MILLIS = 130;
-
-    /** The guest begins a write in this time. */
-    private static final long STALL_MILLIS = 1_000;
-
-    /** Where a restart only waits, the write is released so long before the wait ends. */
-    private static final long WITHIN_BOUND_MILLIS = 5_000;
 
     enum Case {
         OFF,
@@ -67,6 +57,10 @@ final class SetupTrial {
     private final ReferenceCluster cluster;
     private final SetupGuests guests;
     private final DebianServer victim;
+    private final LateWrite lateWrite;
+
+    /** Since then no leader has changed, and no host has returned. */
+    private long calmSince;
 
     /** A journal shows its damage again after each later trial. */
     private final Set<String> counted = new HashSet<>();
@@ -75,16 +69,19 @@ final class SetupTrial {
         this.cluster = cluster;
         this.guests = guests;
         victim = cluster.first();
+        lateWrite = new LateWrite(cluster, guests, victim);
     }
 
     /** Returns when the first server leads again, and each server has its guest. */
     void prepare(Case fault) {
         if (fault == Case.HANG_SIGN) {
             victim.connectBmc();
+        } else if (fault == Case.LATE_WRITE) {
+            lateWrite.prepare();
         }
-        cluster.makeLead(cluster.first());
-        long leading = SetupGuests.now();
-        cluster.awaitWell();
+        if (calmSince == 0 || !cluster.leader().equals(victim.name())) {
+            restoreCluster();
+        }
         guests.bringHome();
         cluster.await(
                 () -> cluster.client()
@@ -94,7 +91,14 @@ final class SetupTrial {
                         == (fault == Case.HANG_SIGN),
                 "the manager is wrong about the sign of life of " + victim.name());
         // A new leader, and a host that has just returned, lengthen the wait for the next silent host by this time.
-        Waiting.pause(Math.max(0, leading + cluster.storageWaitMillis() - SetupGuests.now()));
+        Waiting.pause(Math.max(0, calmSince + cluster.storageWaitMillis() - SetupGuests.now()));
+    }
+
+    /** The lead goes back first, while the hypervisor still boots. */
+    private void restoreCluster() {
+        cluster.makeLead(victim);
+        cluster.awaitWell();
+        calmSince = SetupGuests.now();
     }
 
     /** Plays one trial, and adds it to the figures. */
@@ -123,7 +127,10 @@ final class SetupTrial {
         }
         // An old writer may come back with its server, so the counts wait for that.
         cluster.servers().forEach(DebianServer::restorePower);
-        cluster.awaitWell();
+        restoreCluster();
+        if (fault == Case.LATE_WRITE) {
+            lateWrite.finish();
+        }
         guests.awaitWrites();
         figures.hostsReset += resets(fault) - resets;
         figures.guestsEnded -= fault.fatal() ? 1 : 0;
@@ -147,43 +154,12 @@ final class SetupTrial {
             case POWER_LOSS -> victim.powerLoss();
             case HANG, HANG_SIGN -> victim.hang();
             case PAUSES_3S -> pauseAgainAndAgain();
-            case LATE_WRITE -> writeLate();
+            case LATE_WRITE -> lateWrite.strike();
             case SILENT_12S -> {
                 victim.silence(SILENCE_MILLIS, cluster.setup().leaseNetworks());
                 Waiting.pause(AFTERMATH_MILLIS);
             }
         }
-    }
-
-    /**
-     * A switch keeps the guest's last write, and the server is switched off. The next guest finds that place of the
-     * journal empty, and writes its first record there. Then the switch delivers the old write.
-     */
-    private void writeLate() {
-        long waitMillis = cluster.client()
-                .get("/datastores/" + cluster.setup().datastore())
-                .path("restartWaitMillis")
-                .asLong();
-        List<StalledSwitch> switches = cluster.setup().storageNetworks().stream()
-                .map(StalledSwitch::new)
-                .toList();
-        long asked = SetupGuests.now();
-        Waiting.until(() -> lastWriteMillis() > asked, 5, AFTERMATH_MILLIS, () -> "the guest does not write");
-        Waiting.pause(
-                Math.max(0, lastWriteMillis() + SetupGuests.SLEEP_MILLIS - STALL_LEAD_MILLIS - SetupGuests.now()));
-        switches.forEach(victim::sendInto);
-        Waiting.pause(STALL_MILLIS);
-        long off = SetupGuests.now();
-        victim.powerCut();
-        cluster.await(
-                () -> !guests.timeline(victim).bootsAfter(off).isEmpty()
-                        || (waitMillis > 0 && SetupGuests.now() - off > waitMillis - WITHIN_BOUND_MILLIS),
-                "the guest does not restart");
-        StalledSwitch.releaseWrites(switches);
-    }
-
-    private long lastWriteMillis() {
-        return guests.timeline(victim).last().map(GuestTimeline.Write::at).orElse(0L);
     }
 
     /** An OSD stops itself when it has been marked down six times in ten minutes. */

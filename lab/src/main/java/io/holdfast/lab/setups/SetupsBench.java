@@ -7,12 +7,15 @@ import io.holdfast.cli.output.Terminal;
 import io.holdfast.lab.Cluster;
 import io.holdfast.lab.FurtherLab;
 import io.holdfast.lab.Instance;
+import io.holdfast.lab.installation.FormerRelease;
 import io.holdfast.lab.machines.HostPrograms;
 import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Programs;
 import io.holdfast.lab.system.Seed;
 import io.holdfast.lab.system.StoryResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +56,10 @@ public final class SetupsBench implements Callable<Integer> {
             description = "of the set-up nfs: 3, 4.2 or all-squash (default 3)")
     String export = "3";
 
+    @Option(names = "--from", paramLabel = "COMMIT", description = "install that commit instead of this build")
+    @Nullable
+    String from;
+
     @Option(names = "--trials", defaultValue = "3", description = "trials of each case (default 3)")
     int trials;
 
@@ -87,6 +94,10 @@ public final class SetupsBench implements Callable<Integer> {
             return run(chosen.getFirst(), faults, result, Terminal.standard());
         }
         ReferenceCluster.prepare(chosen.getFirst());
+        if (from != null) {
+            Programs programs = Programs.here();
+            FormerRelease.prepare(programs, from, programs.home().resolve("target/packages"));
+        }
         return Instance.launch(keep, false, HostPrograms.OF_MACHINE);
     }
 
@@ -94,14 +105,17 @@ public final class SetupsBench implements Callable<Integer> {
         Map<String, Object> figures = new LinkedHashMap<>();
         int worst = 0;
         for (Setup setup : chosen) {
-            List<String> arguments = List.of(
+            List<String> arguments = new ArrayList<>(List.of(
                     "setups",
                     "--setups=" + setup.word(),
                     "--cases=" + String.join(",", cases),
                     "--trials=" + trials,
                     "--nfs-export=" + export,
                     "--selftest=" + selftestMinutes,
-                    "--keep=" + keep);
+                    "--keep=" + keep));
+            if (from != null) {
+                arguments.add("--from=" + from);
+            }
             worst = Math.max(worst, FurtherLab.bench(arguments, figures));
             result.write(figures);
         }
@@ -113,6 +127,11 @@ public final class SetupsBench implements Callable<Integer> {
             @Override
             public NfsExport export() {
                 return NfsExport.named(export);
+            }
+
+            @Override
+            public boolean formerRelease() {
+                return from != null;
             }
         });
         SetupGuests guests = new SetupGuests(cluster);
@@ -130,8 +149,11 @@ public final class SetupsBench implements Callable<Integer> {
                             continue;
                         }
                         SetupFigures own = figures.computeIfAbsent(fault.word(), _ -> new SetupFigures());
-                        Cluster.step(progress, fault.word() + " " + number + "/" + trials, _ -> {
+                        Cluster.step(progress, "server1 leads and has its guest", _ -> {
                             trial.prepare(fault);
+                            return "all are well";
+                        });
+                        Cluster.step(progress, fault.word() + " " + number + "/" + trials, _ -> {
                             trial.play(fault, seed.delayMillis(fault.word(), MOST_DELAY_MILLIS), own);
                             return own.summary();
                         });
