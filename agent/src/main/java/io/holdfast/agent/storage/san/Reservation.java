@@ -7,8 +7,7 @@ import io.holdfast.protocol.lease.PathPromise;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
 
 /**
  * The reservation of one LUN, and the lock-out of a host by it (docs/decisions/san.md). A host is locked out when three
@@ -16,8 +15,6 @@ import org.slf4j.LoggerFactory;
  * then, so it can't take the promise back, so it registers no path ({@link Registration}).
  */
 record Reservation(List<? extends Nexus> paths) {
-    private static final Logger LOG = LoggerFactory.getLogger(Reservation.class);
-
     /** "Holdfa" in ASCII. The lease slot follows. */
     private static final long FIRST_KEY = 0x486f_6c64_6661_0000L;
 
@@ -64,12 +61,12 @@ record Reservation(List<? extends Nexus> paths) {
      * Returns when the array takes no write of the victim any more, as long as this generation of its lease lasts.
      *
      * @param peers the lease slots of the other hosts
-     * @return true: the array has also ended the writes that it had taken. The abort is believed only of a victim that
-     *     has held the reservation. For any other, Linux' target confirms it and carries the writes out all the same,
-     *     so the LUN is reset
+     * @return why the writes that the array had taken may still land; empty: it has ended them. The abort is believed
+     *     only of a victim that has held the reservation. For any other, Linux' target confirms it and carries the
+     *     writes out all the same, so the LUN is reset
      * @throws IOException nothing is proven
      */
-    boolean lockOut(int own, int victim, long generation, List<Integer> peers) throws IOException {
+    Optional<String> lockOut(int own, int victim, long generation, List<Integer> peers) throws IOException {
         boolean registered = guarded().keys().contains(key(victim));
         // First, so that a late request leaves a host alone that has come back.
         requirePromise(victim, generation);
@@ -78,7 +75,10 @@ record Reservation(List<? extends Nexus> paths) {
         if (!keepsOut(victim, generation)) {
             throw new IOException("the array still lists the host's key");
         }
-        return aborted && (holder || reset(victim, peers));
+        if (!aborted) {
+            return Optional.of(registered ? "the array has not aborted them" : "the key was gone already");
+        }
+        return holder ? Optional.empty() : reset(victim, peers);
     }
 
     /**
@@ -86,21 +86,20 @@ record Reservation(List<? extends Nexus> paths) {
      * removed the key does so, through one path, and while no other host is locked out: some arrays answer a second
      * reset at once while the first one still waits.
      *
-     * @return false: writes may still land
+     * @return why writes may still land; empty: they have ended
      */
-    private boolean reset(int victim, List<Integer> peers) {
+    private Optional<String> reset(int victim, List<Integer> peers) {
         try {
             Nexus.Keys before = keys();
             for (int peer : peers) {
                 if (peer != victim && !before.keys().contains(key(peer)) && promised(peer) != 0) {
-                    throw new IOException("another host is locked out too");
+                    return Optional.of("another host is locked out too");
                 }
             }
             Nexus.any(paths, Reservation::requireHarmlessReset).reset();
-            return keys().equals(before);
+            return keys().equals(before) ? Optional.empty() : Optional.of("a key has changed during the reset");
         } catch (IOException e) {
-            LOG.info("the writes of lease slot {} are awaited: {}", victim, e.getMessage());
-            return false;
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

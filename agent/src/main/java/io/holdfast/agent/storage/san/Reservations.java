@@ -12,6 +12,7 @@ import io.holdfast.protocol.agent.Welcome;
 import io.holdfast.protocol.lease.GroupClaim;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -118,16 +119,16 @@ public final class Reservations {
                 .findFirst()
                 .orElseThrow(() -> new IOException("the host is no peer of this one"))
                 .getLeaseSlot();
-        boolean drained = ScsiNexus.use(
+        Optional<String> whyAwaited = ScsiNexus.use(
                 wwid,
                 paths -> new Reservation(paths).lockOut(holder.slot(), victim, request.getGeneration(), peerSlots()));
-        if (!drained) {
+        if (whyAwaited.isPresent()) {
             // The core adds the datastore's own bound.
             Tools.pause(1_000_000L * holder.welcome().get().getLease().getInFlightMillis());
         }
-        return done.setDrained(drained)
+        return done.setDrained(whyAwaited.isEmpty())
                 .setMessage("SCSI-3 key 0x" + Long.toHexString(Reservation.key(victim)) + " preempted"
-                        + (drained ? " and aborted" : ", writes in flight awaited"));
+                        + whyAwaited.map(", writes in flight awaited: "::concat).orElse(" and aborted"));
     }
 
     private CommandResult.Builder promises(Reservation lun, CommandResult.Builder done) throws IOException {

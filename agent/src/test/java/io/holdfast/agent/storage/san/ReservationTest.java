@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,6 +74,10 @@ class ReservationTest {
     }
 
     private boolean lockOut(long generation) throws IOException {
+        return whyAwaited(generation).isEmpty();
+    }
+
+    private Optional<String> whyAwaited(long generation) throws IOException {
         return new Reservation(other.paths).lockOut(other.slot, victim.slot, generation, List.of(victim.slot, THIRD));
     }
 
@@ -111,7 +116,7 @@ class ReservationTest {
     void theLunIsResetOnceForAHostThatHasNotHeldTheReservation() throws IOException {
         array.holder = Reservation.key(other.slot);
         assertThat(lockOut(1)).as("drained").isTrue();
-        assertThat(lockOut(1)).as("a repeated request").isFalse();
+        assertThat(whyAwaited(1)).as("a repeated request").contains("the key was gone already");
         assertThat(array.resets).isOne();
         staysOut();
     }
@@ -176,7 +181,7 @@ class ReservationTest {
     void theAbortOfAHostThatDidNotHoldTheReservationIsNotBelieved() throws IOException {
         array.tellsOfAborts = false;
         assertThat(new Reservation(victim.paths).lockOut(victim.slot, other.slot, 1, List.of(other.slot)))
-                .isFalse();
+                .contains("the array does not tell hosts of their aborted commands");
         assertThat(array.resets).as("resets that would stop healthy guests").isZero();
         assertThat(other.writes()).isFalse();
     }
