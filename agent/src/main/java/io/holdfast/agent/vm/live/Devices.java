@@ -54,7 +54,6 @@ public final class Devices {
     private static final long PATIENCE_NANOS = 8_000_000_000L;
 
     private static final long LOOK_MILLIS = 200;
-    private static final int MOST_DISKS = 26;
 
     private final VmCommands.Parts parts;
     private final Adapters adapters;
@@ -329,15 +328,16 @@ public final class Devices {
                 .anyMatch(one -> one.getAttribute(key).equals(value));
     }
 
-    /** The slot that the manager names, else the first free one. */
-    private static DiskSlot freeSlot(Document live, PlugDevice plug) {
+    /** The slot that the manager names, else the first free one. The manager limits the number of disks. */
+    static DiskSlot freeSlot(Document live, PlugDevice plug) {
         Set<String> taken = Dom.elements(live.getDocumentElement(), "target").stream()
                 .map(target -> target.getAttribute("dev"))
                 .collect(Collectors.toSet());
-        return IntStream.concat(IntStream.of(Math.max(0, plug.getSlot().getUnit())), IntStream.range(0, MOST_DISKS))
+        return IntStream.concat(
+                        IntStream.of(Math.max(0, plug.getSlot().getUnit())), IntStream.rangeClosed(0, taken.size()))
                 .mapToObj(index -> DiskSlot.plugged(plug.getDevices(), plug.getDisk(), index))
                 .filter(slot -> !taken.contains(slot.target()))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the VM has " + MOST_DISKS + " disks already"));
+                .orElseThrow();
     }
 }
