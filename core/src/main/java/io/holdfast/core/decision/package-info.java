@@ -4,6 +4,7 @@
  *
  * <ol>
  *   <li>{@code request}: what operators may write
+ *   <li>{@code crosscluster}: which VM or host may change its cluster
  *   <li>{@code operations}: which operation may run on a VM now
  *   <li>{@code report}: what hosts say, and what follows from it
  *   <li>{@code detection}: when a host is suspect, and when it counts as dead
