@@ -332,6 +332,12 @@ final class FakeHost {
                 && generations.stream().allMatch(named -> named.generation() == generation);
     }
 
+    /** Until its next read, what it has seen counts as little as the word of an observer without a lease. */
+    void outdateReads() {
+        seen.replaceAll((_, slot) -> new Seen(
+                slot.generation, slot.sequence, slot.firstNanos, slot.readNanos, false, slot.vms, slot.businessFault));
+    }
+
     /** Reading of the others' leases, every r/2. */
     void look(long nanos, Iterable<FakeHost> others) {
         if (!power || !agent || storageCut || lockedOut || readsHang) {

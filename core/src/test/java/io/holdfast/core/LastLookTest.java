@@ -90,6 +90,25 @@ class LastLookTest {
         }
     }
 
+    /** Ceph pauses when it loses a host, so the others read that host's last renewal only seconds later. */
+    @Test
+    void lastRenewalThatIsSeenLateMakesNoLiarOfTheBmc() {
+        for (int phase = 0; phase < 1000; phase += 50) {
+            World each = World.withDefaults(3, 3);
+            each.hosts.values().forEach(host -> host.readsHang = true);
+            each.run(600);
+            each.at(1).powerOff();
+            each.run(900);
+            // An agent vouches for its last read for three renewals.
+            each.hosts.values().forEach(FakeHost::outdateReads);
+            each.run(3000 + phase);
+            each.hosts.values().forEach(host -> host.readsHang = false);
+            long millis = each.until(30_000, () -> each.runningOn(vm(1)) != null);
+            assertThat(each.state.alarms()).doesNotContainKey(Message.ALARM_POWER_CONTRADICTED.name() + "/host1");
+            assertThat(millis).isLessThan(3000);
+        }
+    }
+
     @Test
     void bmcOfAnotherHostThatIsOffProvesNothing() {
         swapBmcs(1, 3);

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param offReads how many reads in that row
  * @param offSinceNanos when the first of its latest answers that all said off was asked, whatever spoke against them;
  *     0: the last did not say off
+ * @param lateRenewalNanos when a renewal of the host's lease was first seen long after that; 0: none was
  * @param doubted the read that was asked last was asked after a sign of life that speaks against the row of offs
  * @param wrong the latest answer said off although it was doubted: the BMC errs, or speaks of another machine
  * @param offCommand the forced power-off that has not been answered yet, or null
@@ -33,6 +34,7 @@ public record PowerLadder(
         long firstOffAskedNanos,
         int offReads,
         long offSinceNanos,
+        long lateRenewalNanos,
         boolean doubted,
         boolean wrong,
         @Nullable OperationId offCommand,
@@ -40,7 +42,8 @@ public record PowerLadder(
         long offAcceptedNanos)
         implements PowerLadderBuilder.With {
     /** Nothing asked yet. */
-    public static final PowerLadder NEW = new PowerLadder(null, 0, null, false, 0, 0, 0, 0, false, false, null, 0, 0);
+    public static final PowerLadder NEW =
+            new PowerLadder(null, 0, null, false, 0, 0, 0, 0, 0, false, false, null, 0, 0);
 
     /** A read has been asked. */
     public PowerLadder ask(OperationId operation, boolean doubted, long nowNanos) {
@@ -61,6 +64,7 @@ public record PowerLadder(
                 first,
                 off ? offReads + 1 : 0,
                 since,
+                off ? lateRenewalNanos : 0,
                 doubted,
                 off && doubted,
                 offCommand,
@@ -89,6 +93,7 @@ public record PowerLadder(
                 last,
                 reached,
                 answeredNanos,
+                0,
                 0,
                 0,
                 0,

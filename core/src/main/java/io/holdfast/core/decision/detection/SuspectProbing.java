@@ -113,6 +113,7 @@ public final class SuspectProbing {
             turn.put(host, turn.suspicion(host).withBusiness(turn.nanos()));
         }
         contradict(turn, host);
+        SignsOfLife.noteLateRenewal(turn, host);
         SignsOfLife.tellContradictions(turn, host, leases);
         askPeers(turn, host);
         Mailbox.wakeParked(turn, host, leases);

@@ -156,16 +156,31 @@ public final class SignsOfLife {
                 && other.heardNanos() <= power.offAcceptedNanos();
     }
 
+    /** Notes the first renewal that is seen long after the BMC has begun to say "off". */
+    public static void noteLateRenewal(StepDraft turn, HostId host) {
+        Suspicion suspicion = turn.suspicion(host);
+        PowerLadder power = suspicion.power();
+        if (power.lateRenewalNanos() == 0 && longAfter(turn, power.offSinceNanos(), suspicion.leaseAliveNanos())) {
+            turn.put(host, suspicion.withPower(power.withLateRenewalNanos(suspicion.leaseAliveNanos())));
+        }
+    }
+
     /**
      * The host showed a sign of life after its BMC had said "off". Either the BMC errs, or the host has been switched
-     * on since: the next read tells.
+     * on since: the next read tells. One late renewal is no such sign, because a storage that pauses shows the last
+     * renewal of a dead host only when the pause is over. A living host goes on renewing.
      */
     public static boolean doubts(StepDraft turn, Suspicion suspicion) {
-        // A renewal of just before the power went is seen a little later: that contradicts nobody.
-        long lateNanos = 1_000_000L
+        PowerLadder power = suspicion.power();
+        return longAfter(turn, power.offSinceNanos(), suspicion.peers().aliveNanos())
+                || longAfter(turn, power.lateRenewalNanos(), suspicion.leaseAliveNanos());
+    }
+
+    /** Later than the usual delay of reads and reports explains. False if the first instant is 0. */
+    private static boolean longAfter(StepDraft turn, long firstNanos, long signNanos) {
+        long delayNanos = 1_000_000L
                 * (stillMillis(turn.settings().lease()) + turn.settings().reportIntervalMillis());
-        long offSince = suspicion.power().offSinceNanos();
-        return offSince != 0 && suspicion.aliveNanos() - offSince > lateNanos;
+        return firstNanos != 0 && signNanos - firstNanos > delayNanos;
     }
 
     /** Tells of a BMC that says "off" of a host that lives, or whose power-off hit another host. */
