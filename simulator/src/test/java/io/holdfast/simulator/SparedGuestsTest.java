@@ -482,6 +482,11 @@ class SparedGuestsTest {
         harmless(940004162, "618639/host-cloned@282860+90000:2.1,host-reset@311539+0:2.1");
     }
 
+    @Test
+    void aVmLeavesAHostThatGoesOnRefusingItsStart() {
+        harmless(970006367, "637728/host-reset@54354+0:0.0,disk-full@79378+77613:1.0");
+    }
+
     private static void harmless(long seed, String schedule) {
         plays("--seeds", "1", "--from", Long.toString(seed), "--schedule", schedule);
     }

@@ -36,6 +36,9 @@ public final class Recoveries {
     private static final long PROOF_SLACK_MILLIS = 5000;
 
     private static final long RETRY_NANOS = 1_000_000_000L;
+
+    /** So many further tries are made on a host that refuses a start. Then that counts as a failure there. */
+    private static final int TRIES_AFTER_REFUSALS = 20;
     /** A process that keeps dying is started again ever later, at most a minute. */
     private static final List<Long> CRASH_PAUSES_SECONDS = List.of(0L, 2L, 10L, 30L, 60L);
 
@@ -149,9 +152,9 @@ public final class Recoveries {
         if (recovery == null || vm == null || !turn.recoveries.containsKey(id)) {
             return;
         }
-        // A refusal means that the plan was made for a host that has changed since: planning again, after its next
-        // report, is the remedy.
-        boolean retryThere = refused || recovery.localRetries() < vm.ha().maxRestarts();
+        // A refusal mostly means that the plan was made for a host that has changed since: planning again, after its
+        // next report, is the remedy. But a host may also go on refusing for a reason that no report shows.
+        boolean retryThere = recovery.localRetries() < vm.ha().maxRestarts() + (refused ? TRIES_AFTER_REFUSALS : 0);
         turn.put(recovery.startFailed(placement.host(), retryThere, error, turn.wall()));
         turn.notBefore = turn.notBefore.plus(id, turn.nanos() + RETRY_NANOS);
         turn.tell(
