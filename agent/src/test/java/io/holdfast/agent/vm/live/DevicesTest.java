@@ -14,10 +14,10 @@ class DevicesTest {
     @Test
     void aDiskWhoseSlotIsTakenGetsTheNextFreeOneBeyondTheAlphabet() throws Exception {
         String domain = IntStream.range(0, 40)
-                .mapToObj(index -> "<target dev='" + new DiskSlot(DiskBus.VIRTIO_SCSI, index).target() + "'/>")
+                .mapToObj(index -> "<target dev='" + new DiskSlot(DiskBus.VIRTIO_BLK, index).target() + "'/>")
                 .collect(Collectors.joining("", "<domain>", "</domain>"));
 
         assertThat(Devices.freeSlot(Dom.parse(domain), PlugDevice.getDefaultInstance()))
-                .isEqualTo(new DiskSlot(DiskBus.VIRTIO_SCSI, 40));
+                .isEqualTo(new DiskSlot(DiskBus.VIRTIO_BLK, 40));
     }
 }
