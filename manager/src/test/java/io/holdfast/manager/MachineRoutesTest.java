@@ -19,12 +19,16 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.manager.frame.power.BmcAccess;
 import io.holdfast.manager.frame.view.InventoryView;
 import io.holdfast.manager.frame.view.Sightings;
+import io.holdfast.protocol.agent.Command;
 import io.holdfast.protocol.agent.HostHardware;
 import io.holdfast.protocol.agent.Report;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -211,6 +215,26 @@ class MachineRoutesTest {
         done(manager, "DELETE", "/datastores/nas", "");
         JsonNode imported = done(manager, "POST", "/datastore-imports", nas.formatted(", 'formerHostsOff': true"));
         assertThat(imported.at("/datastore/sharedPath")).isEqualTo(added.path("sharedPath"));
+    }
+
+    @Test
+    void diskOnASlowExportIsAwaitedAsLongAsOtherWorkThere(@TempDir Path directory) {
+        try (TwinAgents agents = new TwinAgents();
+                TestManager other = TestManager.start(directory, agents, PANEL)) {
+            SmallCluster.build(other, agents, PANEL, 1, 0);
+            done(other, "POST", "/datastores", "{'name': 'nas', 'nfs': {'server': 'nas1', 'export': '/vms'}}");
+            agents.slow = Command::hasInspectDisk;
+            String vm = """
+                    {'name': 'web', 'cpuCores': 1, 'memoryBytes': 67108864,
+                     'disks': [{'datastore': 'nas', 'volume': 'image.qcow2', 'sizeBytes': 1048576}]}""";
+            var created = CompletableFuture.supplyAsync(() -> done(other, "POST", "/vms", vm));
+            Awaitility.await().until(() -> !agents.slowAnswers.isEmpty());
+
+            agents.advance(Duration.ofSeconds(15));
+            agents.finishSlowWork();
+
+            assertThat(created.join().at("/disks/0/format").asText()).isEqualTo("qcow2");
+        }
     }
 
     @Test

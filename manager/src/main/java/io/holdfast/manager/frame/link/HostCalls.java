@@ -107,7 +107,8 @@ public final class HostCalls {
                         .setInspectDisk(InspectDisk.newBuilder()
                                 .setDatastore(AgentCommands.datastore(datastore))
                                 .setDisk(AgentCommands.disk(disk))
-                                .setBoots(boots)));
+                                .setBoots(boots)),
+                limitFor(datastore));
         return switch (work) {
             case Work.Done(CommandResult result) -> new Look.Seen(result.getDiskContent());
             case Work.Failed failed -> new Look.Failed(host.name(), failed.reason());
@@ -146,7 +147,7 @@ public final class HostCalls {
         return host == null ? new Work.NoHost() : work(state, host, command, limitFor(datastore));
     }
 
-    /** How long a host may take to change something in this datastore. */
+    /** How long a host may take to read or change something in this datastore. */
     public Duration limitFor(Datastore datastore) {
         if (datastore.location() instanceof Datastore.Location.SharedPath shared && shared.nfs() != null) {
             return NFS_LIMIT;
@@ -159,7 +160,7 @@ public final class HostCalls {
         return work(state, host, command, timeLimit);
     }
 
-    /** Has this host do something that may take longer than a look at a disk. */
+    /** The same within this limit. */
     public Work work(State state, Host host, Command.Builder command, Duration limit) {
         return outcome(host, ask(state, host, command), limit, limit);
     }
