@@ -4,6 +4,7 @@ import io.holdfast.core.Alarm;
 import io.holdfast.core.Now;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -98,6 +99,11 @@ public final class Workers implements AutoCloseable {
 
     public void sleep(long millis) throws InterruptedException {
         sleep(Duration.ofMillis(millis));
+    }
+
+    /** Sleeps until the signal comes, or the limit is over. */
+    public void awaitSignal(CompletableFuture<?> signal, Duration limit) throws InterruptedException {
+        clock.awaitSignal(signal, limit);
     }
 
     /** For durations: it only grows. */

@@ -12,6 +12,7 @@ import io.holdfast.manager.frame.tasks.TaskStatus;
 import io.holdfast.manager.frame.tasks.Tasks;
 import io.holdfast.manager.frame.work.Workers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -33,6 +35,8 @@ import org.slf4j.LoggerFactory;
 public final class BackupQueue {
     private static final Logger LOG = LoggerFactory.getLogger(BackupQueue.class);
     private static final int ENDED_KEPT = 200;
+    /** A waiting job also looks this often whether it was cancelled, or its VM has moved. */
+    private static final Duration LOOK = Duration.ofSeconds(2);
 
     private final Clusters clusters;
     private final Workers workers;
@@ -40,6 +44,7 @@ public final class BackupQueue {
     private final Map<String, BackupJob> jobs = new LinkedHashMap<>();
     private final Map<BackupJob, JobTurn> running = new HashMap<>();
     private final Map<BackupJob, JobTurn> waitingAlone = new HashMap<>();
+    private final Map<BackupJob, CompletableFuture<?>> wakes = new LinkedHashMap<>();
     private final Deque<String> ended = new ArrayDeque<>();
 
     /** What a job does when its turn has come. */
@@ -158,20 +163,34 @@ public final class BackupQueue {
         job.stage = BackupJob.Stage.FAILED;
         running.remove(job);
         waitingAlone.remove(job);
-        notifyAll();
+        wakeAll();
     }
 
-    private synchronized void admit(BackupJob job) throws IOException, InterruptedException {
+    /** Returns when it is the job's turn. */
+    private void admit(BackupJob job) throws IOException, InterruptedException {
+        while (tryAdmit(job) instanceof CompletableFuture<?> wake) {
+            workers.awaitSignal(wake, LOOK);
+        }
+    }
+
+    /** Null: the job runs now. Otherwise the signal for its next try. */
+    private synchronized @Nullable CompletableFuture<?> tryAdmit(BackupJob job)
+            throws IOException, InterruptedException {
+        wakes.remove(job);
         job.check();
         JobTurn turn = turn(job);
-        while (!turn.mayRun(running.values(), waitingAlone.values(), workers.wallMillis())) {
-            wait(2000);
-            job.check();
-            turn = turn(job);
+        if (!turn.mayRun(running.values(), waitingAlone.values(), workers.wallMillis())) {
+            return wakes.computeIfAbsent(job, _ -> new CompletableFuture<>());
         }
         waitingAlone.remove(job);
         running.put(job, turn);
         job.stage = BackupJob.Stage.RUNNING;
+        return null;
+    }
+
+    private void wakeAll() {
+        wakes.values().forEach(wake -> wake.complete(null));
+        wakes.clear();
     }
 
     private JobTurn turn(BackupJob job) {
@@ -189,12 +208,14 @@ public final class BackupQueue {
     }
 
     /** Has a running job wait as a prune does, until it is alone in its repository. */
-    synchronized void continueAlone(BackupJob job) throws IOException, InterruptedException {
-        running.remove(job);
-        job.repairs = true;
-        job.stage = BackupJob.Stage.WAITING;
-        waitingAlone.put(job, turn(job));
-        notifyAll();
+    void continueAlone(BackupJob job) throws IOException, InterruptedException {
+        synchronized (this) {
+            running.remove(job);
+            job.repairs = true;
+            job.stage = BackupJob.Stage.WAITING;
+            waitingAlone.put(job, turn(job));
+            wakeAll();
+        }
         admit(job);
     }
 
@@ -215,6 +236,6 @@ public final class BackupQueue {
         if (ended.size() > ENDED_KEPT) {
             jobs.remove(ended.remove());
         }
-        notifyAll();
+        wakeAll();
     }
 }
