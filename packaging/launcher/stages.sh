@@ -46,21 +46,21 @@ end_aside() {
 }
 
 # stage NAME LIMIT_SECONDS FUNCTION ARGUMENT...: the function sets passed, failed and skipped. It finds STAGE, STAGE_LOG
-# and STAGE_LIMIT set.
+# and STAGE_LIMIT set. The end of the run may come before that limit.
 stage() (
   local STAGE=$1 STAGE_LIMIT=$2 STAGE_LOG=$TEST_LOGS/$1.log began=$SECONDS left first='' passed failed skipped stall
   shift 2
   ASIDE=()
   printf '\n== %s\n' "$STAGE"
   left=$((${LAST_SECOND:-999999} - $(run_seconds)))
-  STAGE_LIMIT=$((left >= STAGE_LIMIT ? STAGE_LIMIT : left > 0 ? left : 0))
+  left=$((left >= STAGE_LIMIT ? STAGE_LIMIT : left > 0 ? left : 0))
   aside stalls meter_stalls >"$TEST_LOGS/$STAGE.stalls" 2>/dev/null
-  aside limit sleep "$STAGE_LIMIT"
+  aside limit sleep "$left"
   # A signal to the command does not reach the stage's process groups.
   aside command tail --pid=$$ -f /dev/null >/dev/null
   aside work count_tests "$@"
   wait -n -p first "${ASIDE[work]}" "${ASIDE[limit]}" "${ASIDE[command]}" || true
-  [ "${first:-}" != "${ASIDE[limit]}" ] || tell_of_hang "${ASIDE[work]}" | tee -a "$STAGE_LOG"
+  [ "${first:-}" != "${ASIDE[limit]}" ] || tell_of_hang "${ASIDE[work]}" "$left" | tee -a "$STAGE_LOG"
   end_aside work limit stalls command
   # A stage without counts has not come to its end.
   read -r passed failed skipped < <(cat "$TEST_LOGS/$STAGE.counts" 2>/dev/null || echo 0 1 0)
@@ -87,9 +87,11 @@ count_tests() {
 # Prints nothing before the test kit is built.
 meter_stalls() { exec "$JAVA_HOME/bin/java" -Xint -Xmx16m -XX:+UseSerialGC -cp "$(module_jar testkit)" io.holdfast.testkit.StallMeter; }
 
-# tell_of_hang PROCESS
+# tell_of_hang PROCESS SECONDS
 tell_of_hang() {
-  echo "$STAGE has passed its time limit of $(elapsed "$STAGE_LIMIT"), and is ended. These processes were left:"
+  local limit='its time limit of'
+  [ "$2" -eq "$STAGE_LIMIT" ] || limit="the run's remaining time of"
+  echo "$STAGE has passed $limit $(elapsed "$2"), and is ended. These processes were left:"
   ps -o pid,stat,etime,time,args --pid "$(descendants "$1" | paste -sd,)" | cut -c1-200 | head -n 40 || true
 }
 

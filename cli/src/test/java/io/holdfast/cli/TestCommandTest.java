@@ -174,7 +174,7 @@ class TestCommandTest {
     void noStageOutlastsTheRun() throws Exception {
         assertThat(launcher("LAST_SECOND=1; stage late 600 one_check sleep 600; print_summary")
                         .said())
-                .contains("late has passed its time limit")
+                .contains("late has passed the run's remaining time")
                 .endsWith("\n0 passed, 1 failed");
     }
 
