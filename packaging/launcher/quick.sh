@@ -24,10 +24,9 @@ quick_run() {
       *) [[ $module =~ ^(console|manager)$ ]] || computing+=("$module") ;;
     esac
   done
-  [[ " $* " != *' console '* ]] || begin_row console console_stages
+  begin_row beside beside_the_build "$@"
   end_row build
   stage_passed build || { printf '\nNothing else is run before it builds.\n' && return 1; }
-  if linting; then begin_row linters linters; fi
   begin_row commands quick_stage commands -T1 "${commands[@]}"
   quick_stage core -T1 "${computing[@]}"
   for module in "${!ASIDE[@]}"; do end_row "$module"; done
@@ -43,6 +42,12 @@ quick_stage() {
     grep -qxF "$module/*" <<<"$(story_selectors)" || selectors+=("$module/*")
   done
   [ ${#selectors[@]} -eq 0 ] || CLASS_LIMIT=$QUICK_CLASS_LIMIT stage "$name" "$QUICK_STAGE_LIMIT" junit "$option" "${selectors[@]}"
+}
+
+# beside_the_build MODULE...: these need no build. The build's second half leaves a core to them.
+beside_the_build() {
+  [[ " $* " != *' console '* ]] || console_stages
+  if linting; then linters; fi
 }
 
 linters() {
