@@ -6,8 +6,10 @@ import io.holdfast.api.manual.Manual;
 import io.holdfast.api.manual.Page;
 import io.holdfast.cli.client.ExitCode;
 import io.holdfast.cli.command.Holdfast;
+import io.holdfast.cli.manual.ManualText;
 import io.holdfast.cli.output.DisplayWidth;
 import io.holdfast.cli.output.Terminal;
+import io.holdfast.cli.output.Words;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -88,10 +90,15 @@ class HelpTest {
                 .results()
                 .map(row -> row.group(1))
                 .toList();
+        Terminal terminal = Terminal.plain(System.out);
+        // One for all terms: each run of the command indexes the whole manual.
+        ManualText manual = new ManualText("..", new Words("en"), terminal);
 
         assertThat(terms)
                 .hasSizeGreaterThan(20)
-                .allSatisfy(term -> assertThat(help("help", term).out())
+                .doesNotContainAnyElementsOf(
+                        Main.commands(new Holdfast(terminal, _ -> "")).keySet())
+                .allSatisfy(term -> assertThat(String.join("\n", manual.about(term)))
                         .as(term)
                         .containsPattern("\\(help [a-z0-9-]+\\)\\n\\n+(?!More: )\\S"));
     }

@@ -232,10 +232,11 @@ final class FakeHost {
     }
 
     /** VMs whose guest can write from here. */
-    List<VmId> writers() {
-        return running.keySet().stream()
-                .filter(vm -> !incoming.contains(vm) && !pausedForHandOver.contains(vm) && !parked.contains(vm))
-                .toList();
+    boolean writes(VmId vm) {
+        return running.containsKey(vm)
+                && !incoming.contains(vm)
+                && !pausedForHandOver.contains(vm)
+                && !parked.contains(vm);
     }
 
     Hello hello() {

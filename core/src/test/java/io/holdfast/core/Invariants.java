@@ -13,8 +13,10 @@ import io.holdfast.core.recovery.Recovery;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.text.Message;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -202,14 +204,14 @@ final class Invariants {
 
     /** Never two processes of one VM: the hosts' truth, whatever anybody believes. */
     static void oneWriter(Iterable<FakeHost> hosts) {
-        TreeMap<VmId, HostId> writer = new TreeMap<>();
+        Map<VmId, HostId> writer = new HashMap<>();
         for (FakeHost host : hosts) {
             if (host.power && !host.lockedOut) {
-                for (VmId vm : host.writers()) {
-                    HostId other = writer.put(vm, host.id);
-                    assertThat(other)
-                            .as("two writers of %s: %s and %s", vm, other, host.id)
-                            .isNull();
+                // This runs after each event, so it builds no stream and no assertion.
+                for (VmId vm : host.running.keySet()) {
+                    if (host.writes(vm) && writer.put(vm, host.id) instanceof HostId other) {
+                        throw new AssertionError("two writers of %s: %s and %s".formatted(vm, other, host.id));
+                    }
                 }
             }
         }

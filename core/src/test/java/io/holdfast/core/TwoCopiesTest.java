@@ -212,7 +212,7 @@ class TwoCopiesTest {
         world.run(1000);
         world.at(1).managementCut = true;
         world.run(400_000);
-        assertThat(world.at(1).writers()).contains(vm);
+        assertThat(world.at(1).writes(vm)).isTrue();
         assertThat(world.state.placements().get(vm)).matches(run -> run.live() && run.run() == 1);
     }
 
