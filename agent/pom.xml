@@ -4,6 +4,10 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.holdfast</groupId><artifactId>holdfast</artifactId><version>0.5.0</version></parent>
   <artifactId>holdfast-agent</artifactId>
+  <properties>
+    <!-- The long classes of the top package begin first, so that none of them is left to run alone at the end. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+  </properties>
   <dependencies>
     <dependency><groupId>io.holdfast</groupId><artifactId>holdfast-protocol</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
