@@ -69,7 +69,8 @@ public final class FormerRelease {
                     rm -rf "$work" "$2.new" && mkdir -p "$work/.tools" "$2.new"
                     git -C "$0" archive "$1" | tar -x -C "$work"
                     cp -a "$0"/.tools/apache-maven-* "$work/.tools/" || true
-                    "$work/holdfast" package
+                    # Training runs have time limits. So this gives way to those of this build, but not to debian-base.sh.
+                    nice -n 5 "$work/holdfast" package
                     mv "$work/docs" "$work/target/packages" "$2.new/"
                     mv "$2.new" "$2" && rm -rf "$work"
                     """, home, id, built.toString());

@@ -190,9 +190,9 @@ public final class Installation {
         step(progress, "server1# holdfast upgrade", story::upgrade);
         long upgraded = Clock.bootNanos();
         step(progress, "the second node leads", story::secondManages);
+        step(progress, "a support bundle", story::supportBundle);
         step(progress, "the virtual machine writes on", () -> awaitWriting(0, upgraded + 2 * SETTLED_NANOS));
         step(progress, "no guest was restarted", story::compareGuests);
-        step(progress, "a support bundle", story::supportBundle);
     }
 
     private String build() {

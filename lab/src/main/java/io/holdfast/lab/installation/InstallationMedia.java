@@ -30,11 +30,23 @@ public final class InstallationMedia {
             "galera-4",
             "keepalived");
 
+    /** A package's name has the version, which stands for the sources. */
+    private static final String UNCHANGED = """
+        cd "$0"
+        [ -e target/packages.made ] && [ -e "target/packages/holdfast-cli_$(packaging/version.sh)_amd64.deb" ] || exit 0
+        [ -n "$(find target/packages {agent,cli,manager,supervisor}/target/*.jar -newer target/packages.made)" ] ||
+          echo unchanged
+        """;
+
     private InstallationMedia() {}
 
-    /** Makes target/packages of this build. */
+    /** Makes target/packages of this build, unless they are there and no story has changed them. */
     public static void makePackages(Programs programs) {
-        make(programs, "", "target", "");
+        String home = programs.home().toString();
+        if (!Shell.run("bash", "-ec", UNCHANGED, home).contains("unchanged")) {
+            make(programs, "", "target", "");
+            Shell.run("touch", home + "/target/packages.made");
+        }
     }
 
     /** The same build once more, as a later version, where the servers find it beside the first. */

@@ -34,13 +34,10 @@ final class PrepareCommand implements Runnable {
                     NfsCluster.prepare();
                 },
                 () -> step("Debian 13 with Ceph", () -> ReferenceCluster.makeDebian(programs)),
-                () -> {
-                    // One after the other, because the training runs of their start-up caches have time limits.
-                    step("Holdfast's packages", () -> InstallationMedia.makePackages(programs));
-                    step(
-                            "the packages of the last release",
-                            () -> FormerRelease.build(programs, FormerRelease.last(programs.home())));
-                },
+                () -> step("Holdfast's packages", () -> InstallationMedia.makePackages(programs)),
+                () -> step(
+                        "the packages of the last release",
+                        () -> FormerRelease.build(programs, FormerRelease.last(programs.home()))),
                 RealGuestCommands::makeImage));
     }
 

@@ -8,6 +8,7 @@ import io.holdfast.lab.evidence.JournalCheck;
 import io.holdfast.lab.installation.DebianServer;
 import io.holdfast.lab.system.Clock;
 import io.holdfast.lab.system.LabPaths;
+import io.holdfast.lab.system.Parallel;
 import io.holdfast.lab.system.Shell;
 import io.holdfast.lab.system.Waiting;
 import java.nio.file.Path;
@@ -65,7 +66,9 @@ final class SetupGuests {
         });
         try (Progress progress = new Progress(terminal)) {
             Cluster.step(progress, "a guest on each host", _ -> {
-                cluster.hypervisors().forEach(home -> create(home, datastore));
+                Parallel.run(cluster.hypervisors().stream()
+                        .<Runnable>map(home -> () -> create(home, datastore))
+                        .toList());
                 bringHome();
                 cluster.hypervisors()
                         .forEach(home -> cluster.first().type("holdfast rule remove " + vm(home) + "-home"));

@@ -79,7 +79,7 @@ final class SetupTrial {
         } else if (fault == Case.LATE_WRITE) {
             lateWrite.prepare();
         }
-        if (calmSince == 0 || !cluster.leader().equals(victim.name())) {
+        if (!cluster.leader().equals(victim.name())) {
             restoreCluster();
         }
         guests.bringHome();
@@ -94,8 +94,8 @@ final class SetupTrial {
         Waiting.pause(Math.max(0, calmSince + cluster.storageWaitMillis() - SetupGuests.now()));
     }
 
-    /** The lead goes back first, while the hypervisor still boots. */
-    private void restoreCluster() {
+    /** Comes before the first trial, and ends each. The lead goes back first, while the hypervisor still boots. */
+    void restoreCluster() {
         cluster.makeLead(victim);
         cluster.awaitWell();
         calmSince = SetupGuests.now();

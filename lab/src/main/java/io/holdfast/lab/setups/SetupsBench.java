@@ -140,6 +140,7 @@ public final class SetupsBench implements Callable<Integer> {
         Seed seed = Seed.current();
         try {
             cluster.build(terminal);
+            trial.restoreCluster();
             guests.start(terminal);
             try (Progress progress = new Progress(terminal)) {
                 for (int number = 1; number <= trials; number++) {

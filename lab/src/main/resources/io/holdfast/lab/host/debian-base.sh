@@ -7,7 +7,7 @@ set -euo pipefail
 # It gives way to the training runs of start-up caches, which have time limits.
 if [ "${HOLDFAST_OWN_MOUNTS:-}" != 1 ]; then HOLDFAST_OWN_MOUNTS=1 exec nice unshare --mount --propagation private bash "$0" "$@"; fi
 shopt -s nullglob
-release=$1 target=$(readlink -m "$2")
+release=$1 target=$(readlink -m "$2") script=$(readlink -f "$0")
 shift 2
 made_of=$(printf '%s\n' "$release" "$@" | cat - "$0" | sha256sum)
 mkdir -p "$target"
@@ -25,9 +25,20 @@ for sources in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sou
   if grep -qsE "$suite" "$sources"; then sed -E "s/([[:space:]])$own(-updates|-security|[[:space:]]|\$)/\1$release\2/g" "$sources" >"$work/${sources##*/}"; fi
 done
 apt-config dump | grep -E '^Acquire::(http|https|Check-)' >"$work/apt.conf" || true
-mmdebstrap --mode=root --variant=minbase --format=directory --skip=cleanup/apt/lists,check/empty --aptopt="$work/apt.conf" \
-  --include=systemd-sysv,udev,dbus,iproute2,openssh-server,openssh-client,ca-certificates "$release" "$work/clean" "$work"/*.{list,sources}
 cd "$work"
+# The systems of one folder share this step, while its lists of packages are fresh.
+minimal=${target%/*}/$release-minimal.tar
+exec {turn}>"$minimal.lock"
+flock "$turn"
+if [ -n "$(find "$minimal" -mmin -60 -newer "$script" 2>/dev/null)" ]; then
+  tar --xattrs --xattrs-include='*' --numeric-owner -xf "$minimal"
+else
+  mmdebstrap --mode=root --variant=minbase --format=directory --skip=cleanup/apt/lists,check/empty --aptopt="$work/apt.conf" \
+    --include=systemd-sysv,udev,dbus,iproute2,openssh-server,openssh-client,ca-certificates "$release" "$work/clean" "$work"/*.{list,sources}
+  tar --xattrs --numeric-owner -cf "$minimal.new" clean
+  mv "$minimal.new" "$minimal"
+fi
+exec {turn}>&-
 cp /etc/resolv.conf clean/etc/
 mount -t proc proc clean/proc
 chroot clean apt-get -qq -y --no-install-recommends --download-only install "$@"

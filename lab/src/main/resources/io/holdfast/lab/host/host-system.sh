@@ -25,18 +25,19 @@ cd "$(dirname "$0")"
 exec {lock}>"$target/lock"
 flock "$lock"
 if [ "$(cat "$target/made-of" 2>/dev/null)" != "${packages[*]}" ]; then
-  rm -rf "${target:?}"/{made-of,root,layers}
-  bash debian-base.sh "$release" "$target/layers" "${packages[@]}" >"$target/log" 2>&1 </dev/null || {
+  layers=$target-layers
+  rm -rf "${target:?}"/{made-of,root} "$layers"
+  bash debian-base.sh "$release" "$layers" "${packages[@]}" >"$target/log" 2>&1 </dev/null || {
     echo "Debian $release can't be made for the hosts:"
-    tail -n 10 "$target/log" "$target/layers/log"
+    tail -n 10 "$target/log" "$layers/log"
     exit 1
   } >&2
   # One plain folder: hosts put overlays on it, and Linux stacks only two. A character device marks a deleted file.
   cd "$target"
-  mv layers/clean root
-  cp -al --remove-destination layers/ready/. root
+  mv "$layers/clean" root
+  cp -al --remove-destination "$layers/ready/." root
   find root -type c -delete
-  rm -rf layers root/var/cache/apt root/var/lib/apt
+  rm -rf "$layers" root/var/cache/apt root/var/lib/apt
   echo "${packages[*]}" >made-of
 fi
 echo "$target/root"
