@@ -104,10 +104,7 @@ class ArchitectureTest {
             + "|java\\.util\\.concurrent\\.locks\\.LockSupport\\.park(Nanos|Until)\\(.*"
             + "|.*\\.wait\\(long.*");
 
-    /**
-     * Those that are named wait for the database, a BMC, the supervisor, the network or a training run. The queue of
-     * backups is woken by each job that ends.
-     */
+    /** Those that are named wait for the database, a BMC, the supervisor, the network or a training run. */
     @Test
     void nothingSleepsButOnTheManagersClock() {
         assertThat(product.stream()
@@ -120,7 +117,6 @@ class ArchitectureTest {
                 .as("Wait with Workers.sleep, so that tests can advance the time")
                 .containsExactlyInAnyOrder(
                         "ManagerClock",
-                        "BackupQueue",
                         "Budget",
                         "ClusterLoop",
                         "DatabaseCopy",
