@@ -2,7 +2,7 @@
 # The gate: the stories that CI runs after the quick run, the same at each landing.
 
 # CI is stopped from outside at minute 90, and would then print no summary.
-CI_LAST_SECOND=$((89 * 60))
+CI_LAST_SECOND=$((89 * 60 + 30))
 
 # The minutes count from the beginning of the quick run, and the summary covers both.
 run_gate() {

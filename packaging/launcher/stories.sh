@@ -80,8 +80,9 @@ seed_note() { echo "To repeat a story with the seed of this run: HOLDFAST_SEED=$
 # prepare_stories [COMMAND...]: all that stories need and that only computes. It is done before the first of them, so that
 # each has the machine to itself. COMMAND makes more of that kind.
 prepare_stories() {
-  require_packages agent manager management lab installation console test stories ansible outlets service peers encryption
+  require_packages lab
   aside hosts make_host_system
+  require_packages agent manager management installation console test stories ansible outlets service peers encryption
   build_console
   train agent
   train manager
