@@ -15,6 +15,7 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.recovery.Stage;
 import io.holdfast.core.recovery.Waiting;
 import io.holdfast.core.settings.HaMode;
+import io.holdfast.core.text.Message;
 import io.holdfast.core.text.Refusal;
 import java.util.List;
 import java.util.function.Predicate;
@@ -353,6 +354,18 @@ class OrderTest {
         world.at(1).ended.clear();
         world.at(other).running.put(stray, 1L);
         world.until(3000, () -> !world.at(other).running.containsKey(stray));
+    }
+
+    @Test
+    void newLeaderFindsNoUnexpectedProcessInTheLastReportOfADeadHost() {
+        List<VmId> hit = world.on(1);
+        world.at(1).powerOff();
+        world.until(20_000, () -> hit.stream().allMatch(vm -> world.runningOn(vm) != null));
+
+        world.state = world.state.reload(world.database.stored);
+        world.feed(new Event.BecameLeader(world.now(), world.database.row + 1));
+
+        assertThat(world.database.timeline).noneMatch(line -> line.message() == Message.VM_UNEXPECTED);
     }
 
     @Test

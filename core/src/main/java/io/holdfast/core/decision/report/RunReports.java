@@ -163,6 +163,9 @@ public final class RunReports {
         if (!turn.vms().containsKey(status.vm()) && !RemovedVms.covers(turn, host, status.vm(), status.run())) {
             return; // Perhaps the database has forgotten it: OldDatabase finds out.
         }
+        if (turn.health(host).suspicion() != null) {
+            return; // A new leader reads the last report of a silent host. If it lives, its next report tells.
+        }
         RunKey key = new RunKey(status.vm(), status.run());
         LeaderMemory.Stop stop = turn.stops.get(key);
         boolean sentLately = stop != null && turn.nanos() - stop.sentNanos() < STOP_AGAIN_NANOS;
