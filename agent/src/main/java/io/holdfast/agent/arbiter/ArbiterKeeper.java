@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 public final class ArbiterKeeper implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ArbiterKeeper.class);
     private static final long LOOK_MILLIS = 250;
+    /** The kernel walks its whole table of sockets for each list of connections. No decision waits for a loss. */
+    private static final long CONNECTIONS_NANOS = 2_000_000_000L;
     /**
      * One that is back within 3 s, before the others have cleaned up its former self, keeps them from writing until
      * evs.install_timeout (measured: 2.5 and 3.4 s).
@@ -63,6 +65,8 @@ public final class ArbiterKeeper implements Runnable {
     private long nextStartNanos;
     private long pauseNanos = FIRST_PAUSE_NANOS;
     private String detail = "";
+    private Set<String> ends = Set.of();
+    private long connectionsNanos;
     private volatile ArbiterStatus status = ArbiterStatus.getDefaultInstance();
 
     /** A process of it, and for which placement it was started. */
@@ -317,7 +321,10 @@ public final class ArbiterKeeper implements Runnable {
             present = running;
         }
         if (present != null && present.process().isAlive()) {
-            Set<String> ends = Connections.of(present.process().pid());
+            if (nanos.getAsLong() - connectionsNanos >= CONNECTIONS_NANOS || status.getConnectedToCount() == 0) {
+                connectionsNanos = nanos.getAsLong();
+                ends = Connections.of(present.process().pid());
+            }
             now.setRunning(true)
                     .setGeneration(present.generation())
                     .setRunningMillis((nanos.getAsLong() - present.sinceNanos()) / 1_000_000);
