@@ -303,6 +303,16 @@ public final class LibC {
         }
     }
 
+    /** An ioctl with a structure in and out. The driver's answer replaces the bytes. */
+    public static void ioctl(String what, int descriptor, long request, byte[] structure) throws NativeException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment bytes = MemorySegment.ofArray(structure);
+            MemorySegment copy = arena.allocate(structure.length, Long.BYTES).copyFrom(bytes);
+            syscall(what, SystemCall.IOCTL, descriptor, request, copy.address(), 0);
+            bytes.copyFrom(copy);
+        }
+    }
+
     /** An ioctl with one int in and out; gives the int that the driver left there. */
     public static int ioctlInt(int descriptor, long request, int value) throws NativeException {
         try (Arena arena = Arena.ofConfined()) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NativeNumbersTest {
     private static final String HEADERS = "elf errno fcntl poll sched signal stddef time sys/ioctl sys/mman sys/prctl "
             + "sys/socket sys/syscall scsi/sg linux/audit linux/if_packet linux/ipmi linux/seccomp linux/watchdog "
-            + "linux/rtnetlink";
+            + "linux/rtnetlink linux/dm-ioctl";
     private static final Pattern CONSTANT =
             Pattern.compile("static final (?:int|long|short) ([A-Z_0-9]+) = (-?[0-9][^;]*);");
     private static final String LAYOUTS = """
@@ -30,6 +30,7 @@ class NativeNumbersTest {
             offsetof(struct ipmi_req, msg.data) == 32 && offsetof(struct ipmi_recv, msg.data) == 40
             offsetof(struct seccomp_data, args) == 16
             sizeof(struct nlmsghdr) == 16 && sizeof(struct ndmsg) == 12 && offsetof(struct ndmsg, ndm_state) == 8
+            sizeof(struct dm_ioctl) == 312 && offsetof(struct dm_ioctl, name) == 48 && sizeof(struct dm_target_spec) == 40
             """;
 
     @TempDir

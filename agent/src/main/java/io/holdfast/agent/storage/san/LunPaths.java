@@ -95,12 +95,6 @@ final class LunPaths {
         last = List.copyOf(all);
     }
 
-    /** Asks the device mapper, which answers also while no path works: {@code table} or {@code status}. */
-    static String ask(String what, Path device) throws IOException {
-        Path name = Path.of("/sys/block").resolve(device.getFileName()).resolve("dm/name");
-        return Tools.run(List.of("dmsetup", what, MultipathDevice.attribute(name)));
-    }
-
     /** The paths in a device's status. {@code sys} is /sys. */
     static LunStatus.Builder read(String status, Path sys) {
         LunStatus.Builder lun = LunStatus.newBuilder();

@@ -36,6 +36,9 @@ final class PathTimes {
         /** What the program has printed. */
         String run(String... command) throws IOException;
 
+        /** See {@link DeviceMapper#table}. */
+        String table(String name) throws IOException;
+
         /** See {@link IscsiPings#set}. */
         void setPings(long transport, int session, int seconds) throws IOException;
     }
@@ -52,6 +55,11 @@ final class PathTimes {
             @Override
             public String run(String... command) throws IOException {
                 return Tools.run(List.of(command));
+            }
+
+            @Override
+            public String table(String name) throws IOException {
+                return DeviceMapper.table(name);
             }
 
             @Override
@@ -105,7 +113,7 @@ final class PathTimes {
      */
     void shorten(Path map, Collection<String> own) throws IOException {
         // At once, and also where multipathd follows another file.
-        if (host.run("dmsetup", "table", name(map)).contains(QUEUES)) {
+        if (host.table(name(map)).contains(QUEUES)) {
             host.run("dmsetup", "message", name(map), "0", "fail_if_no_path");
         }
         for (Path member : list(map.resolve("slaves"))) {
@@ -174,7 +182,7 @@ final class PathTimes {
                         || host.run("dmsetup", "info", "-c", "--noheadings", "-o", "open", name(map))
                                 .strip()
                                 .equals("0")
-                        || host.run("dmsetup", "table", name(map)).contains(QUEUES));
+                        || host.table(name(map)).contains(QUEUES));
     }
 
     private static String name(Path map) {

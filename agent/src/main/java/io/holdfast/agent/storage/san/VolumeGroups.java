@@ -109,7 +109,7 @@ public final class VolumeGroups {
         }
         // Fails where lvm2 is not installed.
         Tools.run(List.of("lvm", "version"));
-        return LunPaths.read(LunPaths.ask("status", device), SYS)
+        return LunPaths.read(DeviceMapper.status(device), SYS)
                 .setKnowsThin(true)
                 .mergeFrom(lun.getReserved() ? Reservations.tryOut(lun.getWwid()) : LunStatus.getDefaultInstance())
                 .build();
@@ -158,7 +158,7 @@ public final class VolumeGroups {
         } catch (IOException e) {
             LOG.debug("the times of LUN {} can't be set now", wwid, e);
         }
-        return LunPaths.ask("status", device);
+        return DeviceMapper.status(device);
     }
 
     /** As they were last seen; empty for other storage. */

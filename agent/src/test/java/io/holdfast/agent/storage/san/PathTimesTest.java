@@ -35,13 +35,17 @@ class PathTimesTest implements PathTimes.Host {
         }
         String last = command[command.length - 1];
         return switch (command[1]) {
-            case "table" -> "0 2048 multipath " + (queueing.contains(last) ? "1 queue_if_no_path" : "0") + " 0 1 1";
             case "info" -> open.contains(last) ? "  1\n" : "  0\n";
             default -> {
                 changes.add(String.join(" ", command));
                 yield "";
             }
         };
+    }
+
+    @Override
+    public String table(String name) {
+        return (queueing.contains(name) ? "1 queue_if_no_path" : "0") + " 0 1 1";
     }
 
     @Override
