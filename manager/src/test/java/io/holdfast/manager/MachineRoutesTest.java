@@ -218,7 +218,7 @@ class MachineRoutesTest {
     }
 
     @Test
-    void diskOnASlowExportIsAwaitedAsLongAsOtherWorkThere(@TempDir Path directory) {
+    void diskOnASlowExportIsAwaitedForAsLongAsTheHostsToolsMayTake(@TempDir Path directory) {
         try (TwinAgents agents = new TwinAgents();
                 TestManager other = TestManager.start(directory, agents, PANEL)) {
             SmallCluster.build(other, agents, PANEL, 1, 0);

@@ -46,6 +46,9 @@ public final class HostCalls {
     /** A first mount may take a slow server 20 s. */
     private static final Duration NFS_LIMIT = Duration.ofSeconds(30);
 
+    /** The host runs two tools, and gives each 10 s. */
+    private static final Duration INSPECTION_LIMIT = Duration.ofSeconds(30);
+
     private final AgentLink link;
     private final Duration timeLimit;
     private final ManagerClock clock;
@@ -108,7 +111,7 @@ public final class HostCalls {
                                 .setDatastore(AgentCommands.datastore(datastore))
                                 .setDisk(AgentCommands.disk(disk))
                                 .setBoots(boots)),
-                limitFor(datastore));
+                INSPECTION_LIMIT);
         return switch (work) {
             case Work.Done(CommandResult result) -> new Look.Seen(result.getDiskContent());
             case Work.Failed failed -> new Look.Failed(host.name(), failed.reason());
@@ -147,7 +150,7 @@ public final class HostCalls {
         return host == null ? new Work.NoHost() : work(state, host, command, limitFor(datastore));
     }
 
-    /** How long a host may take to read or change something in this datastore. */
+    /** How long a host may take to change something in this datastore. */
     public Duration limitFor(Datastore datastore) {
         if (datastore.location() instanceof Datastore.Location.SharedPath shared && shared.nfs() != null) {
             return NFS_LIMIT;
