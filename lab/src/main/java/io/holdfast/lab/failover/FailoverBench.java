@@ -140,7 +140,7 @@ public final class FailoverBench {
     public int runOnNfs(Optional<Path> json) throws IOException {
         Figures noted = new Figures();
         figures.put(Case.LEASE_ONLY, noted);
-        try (NfsCluster cluster = NfsCluster.build(terminal)) {
+        try (NfsCluster cluster = NfsCluster.onVersion3(terminal)) {
             for (int trial = 1; trial <= trials; trial++) {
                 cluster.mend();
                 NfsFailover.Result result = new NfsFailover(cluster.first()).run();

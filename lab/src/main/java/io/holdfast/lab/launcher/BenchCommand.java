@@ -12,9 +12,9 @@ import io.holdfast.lab.failover.MigrationBench;
 import io.holdfast.lab.failover.PeersBench;
 import io.holdfast.lab.guests.GuestFenceBench;
 import io.holdfast.lab.guests.ServiceBench;
+import io.holdfast.lab.kernels.NfsServer;
 import io.holdfast.lab.management.ManagementBench;
 import io.holdfast.lab.management.ManagementTrouble;
-import io.holdfast.lab.pauses.NfsCluster;
 import io.holdfast.lab.pauses.PausesBench;
 import io.holdfast.lab.planes.PlanesBench;
 import io.holdfast.lab.setups.SetupsBench;
@@ -22,6 +22,7 @@ import io.holdfast.lab.sites.SitesBench;
 import io.holdfast.lab.sizes.SizesBench;
 import io.holdfast.lab.storage.StorageBench;
 import io.holdfast.lab.system.LabException;
+import io.holdfast.lab.system.Programs;
 import io.holdfast.lab.system.StoryResult;
 import io.holdfast.lab.vsphere.ImportBench;
 import java.io.IOException;
@@ -134,7 +135,7 @@ final class BenchCommand implements Callable<Integer> {
                 return nfs ? bench.runOnNfs(file) : bench.run(file);
             }
             if (nfs) {
-                NfsCluster.prepare();
+                NfsServer.fetchPackages(Programs.here());
             }
             return Instance.launch(size.keep, options.pair());
         }

@@ -7,8 +7,8 @@ import io.holdfast.lab.Instance;
 import io.holdfast.lab.guests.RealGuestCommands;
 import io.holdfast.lab.installation.FormerRelease;
 import io.holdfast.lab.installation.InstallationMedia;
+import io.holdfast.lab.kernels.NfsServer;
 import io.holdfast.lab.kernels.SanHost;
-import io.holdfast.lab.pauses.NfsCluster;
 import io.holdfast.lab.setups.ReferenceCluster;
 import io.holdfast.lab.system.Parallel;
 import io.holdfast.lab.system.Programs;
@@ -31,8 +31,9 @@ final class PrepareCommand implements Runnable {
                 () -> {
                     Instance.prepareGuest(programs);
                     SanHost.fetchPackages(programs);
-                    NfsCluster.prepare();
+                    NfsServer.fetchPackages(programs);
                 },
+                () -> step("Debian 13", () -> InstallationMedia.makeDebian(programs, "trixie", List.of())),
                 () -> step("Debian 13 with Ceph", () -> ReferenceCluster.makeDebian(programs)),
                 () -> step("Holdfast's packages", () -> InstallationMedia.makePackages(programs)),
                 () -> step(

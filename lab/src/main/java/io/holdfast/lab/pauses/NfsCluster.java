@@ -80,6 +80,13 @@ public record NfsCluster(PausedSmallCluster first, NfsServer server, CountingGue
         return withNeighbour(PausedSmallCluster.onNfs(small, terminal), terminal);
     }
 
+    /** Two hosts with this machine's programs on NFS 3. They need no emulation, and their agents are not slowed. */
+    public static NfsCluster onVersion3(Terminal terminal) throws IOException {
+        SmallCluster small = new SmallCluster("nfs", true);
+        small.hosts().forEach(SanHost::storeWatchdog);
+        return withNeighbour(PausedSmallCluster.onNfs(small, terminal), terminal);
+    }
+
     /** Two hosts with this machine's programs on NFS 4.2. They cancel nothing, and rely on the server's lock-out. */
     static NfsCluster onVersion4(Terminal terminal) throws IOException {
         Map<String, ?> export = Map.of("server", NfsServer.address(), "export", "/vms", "version", "4.2");
