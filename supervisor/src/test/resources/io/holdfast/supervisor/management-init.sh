@@ -33,7 +33,9 @@ case $role in
     keep garbd garbd -n arbiter -a "gcomm://${GALERA_NODES// /,}" -g "$GALERA_GROUP" -w "$here/garb" -o "$GALERA_OPTIONS" &
     ;;
   node)
-    mkdir -p /run/mysqld /run/holdfast-supervisor /run/holdfast-bin
+    mkdir -p /run/mysqld /run/holdfast-supervisor /run/holdfast-version
+    # As in an installation, the way to the programs is a symbolic link.
+    ln -sfn holdfast-version /run/holdfast-bin
     chown mysql: /run/mysqld
     mount -o loop "$here/data.img" /var/lib/mysql
     chown mysql: /var/lib/mysql

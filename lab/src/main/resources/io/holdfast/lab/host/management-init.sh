@@ -14,7 +14,9 @@ mount -t proc proc /proc
 mount -t sysfs sysfs /sys
 mkdir -p "$here/fresh"
 mount -t tmpfs -o mode=755 tmpfs "$here/fresh"
-mkdir -p "$here"/fresh/{lab,lock,disk,tmp,mysqld,holdfast-supervisor,holdfast-bin}
+mkdir -p "$here"/fresh/{lab,lock,disk,tmp,mysqld,holdfast-supervisor,holdfast-version}
+# As in an installation, the way to the programs is a symbolic link.
+ln -s holdfast-version "$here/fresh/holdfast-bin"
 mount --bind /run/lab "$here/fresh/lab"
 mount -n --move "$here/fresh" /run
 mount -o loop "$here/disk.img" /run/disk
