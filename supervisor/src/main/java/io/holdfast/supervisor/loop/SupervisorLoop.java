@@ -35,6 +35,14 @@ public final class SupervisorLoop {
     /** Enough for the first handshake of a cold process, and well below the watchdog's time. */
     private static final Duration FIRST_QUESTION_LIMIT = Duration.ofSeconds(2);
 
+    private static final String ALIVE = "WATCHDOG=1";
+
+    /**
+     * This starts systemd's watchdog, so it waits until the probes run. On a busy node, loading their classes takes
+     * longer than the watchdog allows.
+     */
+    private static final String READY = "READY=1\n" + ALIVE;
+
     /**
      * An operator's order is a file of this name in the run directory: only root can write there, and it works with
      * everything else broken.
@@ -94,7 +102,7 @@ public final class SupervisorLoop {
      * can't write its files.
      */
     public void run() throws IOException, InterruptedException {
-        beat("READY=1\nWATCHDOG=1");
+        beat(ALIVE);
         waitWhileReplaced();
         Prober.start(settings, tls, services, queue::add, peerDetails);
         while (!Thread.currentThread().isInterrupted()) {
@@ -102,7 +110,7 @@ public final class SupervisorLoop {
             long nowNanos = System.nanoTime();
             step(seen == null ? new Observation.Tick(nowNanos) : seen.at(nowNanos));
             if (nowNanos - lastBeatNanos >= BEAT_EVERY.toNanos()) {
-                beat("WATCHDOG=1");
+                beat(READY);
                 takeOrder(nowNanos);
             }
         }
@@ -126,7 +134,7 @@ public final class SupervisorLoop {
                         instanceof HttpProbe.Result.Answer(int status, String _)) {
                     answers.add(status);
                 }
-                beat("WATCHDOG=1");
+                beat(ALIVE);
             }
             boolean refused = answers.equals(Set.of(StatusServer.REPLACED));
             if (refused && !replaced) {
@@ -137,6 +145,7 @@ public final class SupervisorLoop {
             if (!replaced) {
                 return;
             }
+            beat(READY);
             Thread.sleep(BEAT_EVERY);
         }
     }
