@@ -238,16 +238,20 @@ public final class ReferenceCluster {
             if (!variant.formerRelease()) {
                 Cluster.step(progress, "BMCs", _ -> bmcKinds());
             }
+            if (setup == Setup.CEPH) {
+                // Before the pair, which would take half of the two cores from it.
+                blocks(InstalledCeph.PAGE).forEach(block -> type(progress, block));
+            }
             blocks(Installation.PAIR_PAGE).forEach(block -> type(progress, block));
             takeRootKey();
             awaitPair();
             if (setup.needsOwnKernel()) {
                 Cluster.step(progress, "a kernel for each hypervisor", _ -> addKernels());
             }
-            switch (setup) {
-                case NFS -> addNfs(progress);
-                case CEPH, TWO -> blocks(InstalledCeph.PAGE).forEach(block -> type(progress, block));
-                case SAN -> addSan(progress);
+            if (setup == Setup.NFS) {
+                addNfs(progress);
+            } else if (setup == Setup.SAN) {
+                addSan(progress);
             }
             Cluster.step(progress, "pair, hosts and storage", _ -> {
                 awaitWell();
