@@ -111,7 +111,7 @@
             <includes><include>**/*Test.java</include></includes>
             <!-- Tests end before the optimizing compiler has earned its time: without it they take half the processor's. -->
             <!-- A full collection stops the managers inside a test for longer than their lease. So the heap has its size from the start, and neither new classes nor new code ask for one. -->
-            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms768m -Xmx768m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=100 --enable-native-access=ALL-UNNAMED ${surefire.argLine}</argLine>
+            <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms768m -Xmx768m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=100 -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${surefire.argLine}</argLine>
             <reportsDirectory>${project.build.directory}/surefire-reports/${holdfast.stage}</reportsDirectory>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
