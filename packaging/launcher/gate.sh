@@ -4,6 +4,11 @@
 # CI is stopped from outside at minute 90, and would then print no summary.
 CI_LAST_SECOND=$((89 * 60 + 30))
 
+# These stories mostly wait, and outlast a disk that stalls for half a second. They need nothing of "lab prepare".
+WAITING_STORIES='policy-table hosts pairs agent'
+# This one only computes, and has no lab.
+COMPUTING_STORIES='every-command'
+
 # The minutes count from the beginning of the quick run, and the summary covers both.
 run_gate() {
   local name
@@ -12,8 +17,22 @@ run_gate() {
   fi
   # shellcheck disable=SC2034 # stages.sh reads it
   LAST_SECOND=$CI_LAST_SECOND
-  stage preparation "$QUICK_STAGE_LIMIT" shown_check prepare_stories "$HOLDFAST_HOME/holdfast" lab prepare
-  for name in ${SECTION[gate]}; do run_story "$name"; done
+  # Only one apt can run at a time, so these packages come beforehand.
+  stage preparation "$QUICK_STAGE_LIMIT" shown_check prepare_stories require_packages kvm storage ceph planes
+  begin_row computing compute_beside
+  for name in $(in_order "${SECTION[gate]}" "$WAITING_STORIES"); do run_story "$name"; done
+  end_row computing
+  for name in ${SECTION[gate]}; do
+    [[ " $WAITING_STORIES $COMPUTING_STORIES " = *" $name "* ]] || run_story "$name"
+  done
+}
+
+# It uses the processor time that the waiting stories leave.
+compute_beside() {
+  local name row=$BASHPID
+  renice -n 10 -p "$row" >/dev/null
+  for name in $(in_order "${SECTION[gate]}" "$COMPUTING_STORIES"); do run_story "$name"; done
+  stage images "$QUICK_STAGE_LIMIT" shown_check "$HOLDFAST_HOME/holdfast" lab prepare
 }
 
 print_gate() {

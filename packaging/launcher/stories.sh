@@ -77,8 +77,8 @@ choose_seed() {
 
 seed_note() { echo "To repeat a story with the seed of this run: HOLDFAST_SEED=$HOLDFAST_SEED ./holdfast test NAME"; }
 
-# prepare_stories [COMMAND...]: all that stories need and that only computes. It is done before the first of them, so that
-# each has the machine to itself. COMMAND makes more of that kind.
+# prepare_stories [COMMAND...]: what most stories need. It is done before the first of them, so that it counts against no
+# story's time limit. COMMAND does more of that kind.
 prepare_stories() {
   require_packages lab
   aside hosts make_host_system

@@ -68,6 +68,22 @@ class TestCommandTest {
     }
 
     @Test
+    void theGateComputesBesideItsWaitingStoriesAndBeforeTheOthers() throws Exception {
+        Files.writeString(folder.resolve("stories.txt"), """
+                [gate]
+                upgrade        9  -  lab upgrade
+                every-command  9  -  lab every-command
+                hosts          9  -  lab hosts
+                """);
+
+        assertThat(played("""
+                stage() { until [ "$1" != images ] || grep -q ^hosts "$RESULTS"; do sleep 0.05; done; result "$1"; }
+                run_story() { until [ "$1" != hosts ] || grep -q ^every "$RESULTS"; do sleep 0.05; done; result "$1"; }
+                result build; run_gate; cut -d' ' -f1 "$RESULTS"
+                """)).containsExactly("build", "preparation", "every-command", "hosts", "images", "upgrade");
+    }
+
+    @Test
     void theReleaseSuiteGoesOnWithWhatHasNotPassed() throws Exception {
         List<String> said = played("FAILS=one suite; grep Left ../said; suite; suite; cat ../said");
 
