@@ -78,6 +78,12 @@ final class InstalledUpgrade {
             throw new LabException("not everything has gone from " + former + " to " + wanted + ":\n"
                     + first().answer("holdfast ha status; holdfast host list"));
         }
+        for (DebianServer node : List.of(first(), second())) {
+            String log = node.type("journalctl --no-pager -u keepalived");
+            LabException.require(
+                    log.contains("VRRP_Script(holdfast_supervisor_alive) succeeded"),
+                    "keepalived does not watch the supervisor of " + node.name() + ":\n" + log);
+        }
         upgraded = true;
         return wanted;
     }
