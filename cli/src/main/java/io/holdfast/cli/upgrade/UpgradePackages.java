@@ -97,6 +97,7 @@ record UpgradePackages(String version, Map<String, List<Path>> files) {
         return archive;
     }
 
+    /** Sorted, the archive has VERSION and SCHEMA before the programs, so reading those two unpacks little. */
     private static final String ARCHIVE = """
             set -eu
             umask 022
@@ -105,7 +106,7 @@ record UpgradePackages(String version, Map<String, List<Path>> files) {
             cd /var/cache/holdfast-upgrade
             dpkg-deb --fsys-tarfile '@PACKAGE@' | tar -x ./usr/share/holdfast/@VERSION@
             mv usr/share/holdfast/@VERSION@ holdfast-@VERSION@
-            tar -c holdfast-@VERSION@ | gzip -1 >@ARCHIVE@
+            tar --sort=name -c holdfast-@VERSION@ | gzip -1 >@ARCHIVE@
             rm -rf usr holdfast-@VERSION@
             """;
 
