@@ -128,7 +128,7 @@ public final class ReleaseUpgradeStory extends SetupStory {
         /** That release's command refuses a single host, whose lease nobody else reads. */
         String upgradeWest() {
             west.type(
-                    "DEBIAN_FRONTEND=noninteractive apt-get -qq -y install /media/holdfast/next/holdfast-{cli,host,manager}_*.deb");
+                    "DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends install /media/holdfast/next/holdfast-{cli,host,manager}_*.deb");
             east.await(
                     () -> west.type("holdfast host list").contains(west.name()), "the west's manager does not answer");
             return upgrade(west);
