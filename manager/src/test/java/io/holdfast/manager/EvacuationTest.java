@@ -174,8 +174,10 @@ class EvacuationTest {
                 "POST",
                 "/vms",
                 "{'name': 'heir', 'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [%s]}".formatted(disk));
-        world.finish("DELETE", "/vms/heir/snapshots/before", "");
-        assertThat(world.get("/volumes").toString()).doesNotContain("before");
+        assertThat(world.get("/volumes").toString()).contains("before");
+        // The answer names no task if the host has deleted the snapshot by then.
+        world.must("DELETE", "/vms/heir/snapshots/before", "");
+        world.until("its deletion", () -> !world.get("/volumes").toString().contains("before"));
     }
 
     /** The guest's drive would never find the ISO that has taken the place of this one. */
