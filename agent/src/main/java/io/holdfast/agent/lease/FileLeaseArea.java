@@ -40,9 +40,13 @@ public final class FileLeaseArea implements LeaseArea {
     /** Empty: the place always leads to the same bytes, so it is neither checked nor opened anew. */
     private final String datastoreId;
 
+    /** It is opened for writing only by the first write, because udev probes a LUN whenever a writer closes it. */
+    private final boolean onLun;
+
     private final Arena arena = Arena.ofShared();
     private final MemorySegment buffer = arena.allocate(CHUNK, LeaseAreaLayout.SECTOR_BYTES);
     private int descriptor = CLOSED;
+    private boolean writable;
     private boolean reopened;
     private boolean headerChecked;
     private volatile boolean outdated;
@@ -54,16 +58,17 @@ public final class FileLeaseArea implements LeaseArea {
 
     /** The area of this datastore, which outlasts a new mount of its location. */
     public FileLeaseArea(Path location, String datastoreId) {
-        this(location.toString(), () -> file(location), 0, datastoreId);
+        this(location.toString(), () -> file(location), 0, datastoreId, false);
     }
 
-    /** An area that begins {@code base} bytes into its place; {@code location} names it in errors. */
+    /** An area that begins {@code base} bytes into a LUN; {@code location} names it in errors. */
     public FileLeaseArea(String location, Place place, long base) {
-        this(location, place, base, "");
+        this(location, place, base, "", true);
     }
 
-    private FileLeaseArea(String location, Place place, long base, String datastoreId) {
+    private FileLeaseArea(String location, Place place, long base, String datastoreId, boolean onLun) {
         this.datastoreId = datastoreId;
+        this.onLun = onLun;
         this.location = location;
         this.place = place;
         this.base = base;
@@ -138,7 +143,7 @@ public final class FileLeaseArea implements LeaseArea {
         byte[] bytes = new byte[length];
         for (int done = 0; done < length; done += CHUNK) {
             int part = Math.min(CHUNK, length - done);
-            transferred(part, offset + done, "read", LibC.pread(opened(), buffer, part, base + offset + done));
+            transferred(part, offset + done, "read", LibC.pread(opened(!onLun), buffer, part, base + offset + done));
             MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, bytes, done, part);
         }
         return bytes;
@@ -153,7 +158,7 @@ public final class FileLeaseArea implements LeaseArea {
         try {
             checkHeader(offset);
             MemorySegment.copy(data, 0, buffer, ValueLayout.JAVA_BYTE, 0, data.length);
-            transferred(data.length, offset, "write", LibC.pwrite(opened(), buffer, data.length, base + offset));
+            transferred(data.length, offset, "write", LibC.pwrite(opened(true), buffer, data.length, base + offset));
         } catch (IOException e) {
             throw failed(e);
         }
@@ -197,13 +202,19 @@ public final class FileLeaseArea implements LeaseArea {
         }
     }
 
-    private int opened() throws IOException {
+    private int opened(boolean forWriting) throws IOException {
         if (!arena.scope().isAlive()) {
             throw new IOException("the lease area of " + location + " has been closed");
         }
-        if (descriptor == CLOSED) {
+        if (descriptor == CLOSED || (forWriting && !writable)) {
             // Looked up anew each time: the storage may be mounted after this process has started.
-            descriptor = LibC.openDirect(place.find().toString(), LibC.O_RDWR | LibC.O_DSYNC);
+            int fresh =
+                    LibC.openDirect(place.find().toString(), forWriting ? LibC.O_RDWR | LibC.O_DSYNC : LibC.O_RDONLY);
+            if (descriptor != CLOSED) {
+                LibC.close(descriptor);
+            }
+            descriptor = fresh;
+            writable = forWriting;
         }
         return descriptor;
     }

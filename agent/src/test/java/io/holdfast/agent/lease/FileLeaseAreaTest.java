@@ -89,6 +89,22 @@ class FileLeaseAreaTest {
         assertThat(area.read(SLOT, SECTOR)).containsOnly(4);
     }
 
+    /** A file system can't become read-only while one of its files is open for writing. */
+    @Test
+    void aLunIsOpenedForWritingOnlyByAWrite() throws IOException {
+        area.close();
+        area = new FileLeaseArea("the LUN", () -> FileLeaseArea.file(shared), 0);
+        assertThat(area.read(SLOT, SECTOR)).containsOnly(1);
+
+        shell("mount -o remount,ro shared");
+        assertThatThrownBy(() -> renew(2)).hasMessageContaining("Read-only");
+        assertThat(area.read(SLOT, SECTOR)).containsOnly(1);
+
+        shell("mount -o remount,rw shared");
+        renew(3);
+        assertThat(area.read(SLOT, SECTOR)).containsOnly(3);
+    }
+
     @Test
     void anIdleAreaReadsAtOnceAfterANewMount() throws IOException {
         breakFileSystem();
