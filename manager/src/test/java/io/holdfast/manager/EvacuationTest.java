@@ -174,10 +174,13 @@ class EvacuationTest {
                 "POST",
                 "/vms",
                 "{'name': 'heir', 'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [%s]}".formatted(disk));
-        assertThat(world.get("/volumes").toString()).contains("before");
+        assertThat(world.get("/vms/heir/snapshots").toString()).contains("before");
         // The answer names no task if the host has deleted the snapshot by then.
         world.must("DELETE", "/vms/heir/snapshots/before", "");
-        world.until("its deletion", () -> !world.get("/volumes").toString().contains("before"));
+        world.until(
+                "its deletion",
+                () -> world.get("/vms/heir/snapshots").path("items").isEmpty());
+        assertThat(world.get("/volumes").toString()).doesNotContain("before");
     }
 
     /** The guest's drive would never find the ISO that has taken the place of this one. */
