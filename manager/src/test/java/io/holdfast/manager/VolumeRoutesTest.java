@@ -11,6 +11,7 @@ import io.holdfast.protocol.agent.Carried;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -31,12 +32,14 @@ class VolumeRoutesTest {
 
     private final TwinAgents agents = new TwinAgents();
     private TestManager manager;
+    private List<TwinHost> hosts;
 
     @BeforeEach
     void begin() {
         TestManager.Panel panel = new TestManager.Panel();
         manager = TestManager.start(directory, agents, panel);
-        SmallCluster.build(manager, agents, panel, 2, 0);
+        SmallCluster cluster = SmallCluster.build(manager, agents, panel, 2, 0);
+        hosts = List.of(cluster.host("host1"), cluster.host("host2"));
     }
 
     @AfterEach
@@ -136,7 +139,10 @@ class VolumeRoutesTest {
         assertThat(manager.post("/vms", WEB.formatted("web1", "business")).status())
                 .isEqualTo(201);
         String all = "/vms/web1/snapshots";
+        // The answer is 201 if a host has reported the end of the run by then.
+        hosts.forEach(host -> host.reportsLate = true);
         assertThat(manager.post(all, "{\"name\": \"off\"}").status()).isEqualTo(202);
+        hosts.forEach(host -> host.reportsLate = false);
         await().until(() -> stage("off").equals("ready"));
         assertThat(manager.post("/vms/web1/actions/start", "").status()).isEqualTo(202);
         await().until(() ->
