@@ -39,12 +39,16 @@ class PairTest {
     }
 
     private TestPair pair(Kind kind) throws IOException, SQLException {
+        return TestPair.onTheBootClock(directory, database(kind));
+    }
+
+    private Database database(Kind kind) throws IOException, SQLException {
         if (kind == Kind.MARIADB) {
-            return TestPair.onTheBootClock(directory, RealMariaDb.fresh());
+            return RealMariaDb.fresh();
         }
         Database file = Database.sqlite(directory.resolve("shared.db"));
         DatabaseCopy.begin(file);
-        return TestPair.onTheBootClock(directory, file);
+        return file;
     }
 
     @ParameterizedTest
@@ -142,7 +146,7 @@ class PairTest {
 
     @Test
     void aFormThatWasOpenOverASwitchOverUndoesNothing() throws Exception {
-        try (TestPair pair = pair(Kind.FILE)) {
+        try (TestPair pair = new TestPair(directory, database(Kind.FILE))) {
             long opened = System.nanoTime();
             assertThat(pair.first
                             .send("PATCH", "/clusters/default", "{\"haMode\": \"freeze\"}")
@@ -168,7 +172,7 @@ class PairTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void theOtherManagerForgetsARemovedCluster(Kind kind) throws Exception {
-        try (TestPair pair = pair(kind)) {
+        try (TestPair pair = new TestPair(directory, database(kind))) {
             assertThat(pair.first.post("/clusters", "{\"name\": \"old\"}").status())
                     .isEqualTo(201);
             pair.first.post("/management/switch-over", "{\"force\": true}");
