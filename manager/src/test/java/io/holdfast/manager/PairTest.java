@@ -147,7 +147,10 @@ class PairTest {
     @Test
     void aFormThatWasOpenOverASwitchOverUndoesNothing() throws Exception {
         try (TestPair pair = new TestPair(directory, database(Kind.FILE))) {
-            long opened = System.nanoTime();
+            TestClock clock = pair.agents.clock;
+            long opened = clock.nanos();
+            // The manager counts a form's age back from the request's arrival, so the form seems a little younger.
+            clock.pass(Duration.ofSeconds(5));
             assertThat(pair.first
                             .send("PATCH", "/clusters/default", "{\"haMode\": \"freeze\"}")
                             .status())
@@ -155,8 +158,7 @@ class PairTest {
             pair.first.post("/management/switch-over", "{\"force\": true}");
             await().atMost(Duration.ofSeconds(20)).until(pair.second::leads);
 
-            String editor =
-                    "tab " + Duration.ofNanos(System.nanoTime() - opened).toMillis();
+            String editor = "tab " + Duration.ofNanos(clock.nanos() - opened).toMillis();
             String body = "{\"haMode\": \"active\"}";
             assertThat(pair.second
                             .send("PATCH", "/clusters/default", body, OpenForms.HEADER, editor)
