@@ -13,7 +13,7 @@ export const sections: Record<string, string> = {
   "/hosts/$hostName": "guides/daily-work#maintenance-mode",
   "/hosts/$hostName?charts": "reference/performance",
   "/hosts/$hostName?devices": "guides/passthrough#prepare-a-host",
-  "/hosts/$hostName?measurements": "guides/qualify",
+  "/hosts/$hostName?measurements": "guides/selftest#qualify-a-host",
   "/hosts/$hostName?settings": "guides/bmc",
   "/hosts/$hostName/performance": "reference/performance",
   "/vms": "guides/virtual-machines",
