@@ -130,10 +130,11 @@ class EvacuationTest {
                 .filteredOn(copy -> copy.getHistory().getSnapshotsOnly())
                 .hasSize(3)
                 .allMatch(copy -> copy.getHistory().getMemoryTagsCount() == 1);
+        String web = world.get("/vms/web").path("id").asText();
         assertThat(world.agents.starts())
                 .as("no guest was restarted")
-                .filteredOn(start -> start.startsWith("web"))
-                .hasSizeLessThan(2);
+                .filteredOn(start -> start.startsWith(web))
+                .hasSize(1);
         world.finish("POST", "/vms/base/snapshots/large/actions/revert", "");
         assertThat(world.get("/vms/base").path("disks")).hasSize(3);
         assertThat(world.send("POST", "/vms/asleep/disks", "{'datastore': 'shared', 'sizeBytes': 1048576}")
