@@ -48,7 +48,10 @@ final class HelpCommand implements Callable<Integer> {
         if (isCommand && (topic.size() == 1 || !manual.isTerm(asked))) {
             String[] line = Stream.concat(topic.stream(), Stream.of("--help")).toArray(String[]::new);
             int code = Main.run(root.terminal(), System.err, root::environment, line);
-            if (topic.size() == 1) {
+            if (manual.isPage(asked)) {
+                root.terminal().line("");
+                show(manual.about(asked));
+            } else if (topic.size() == 1) {
                 manual.places(asked).forEach(root.terminal()::line);
             }
             return code;

@@ -174,6 +174,14 @@ class HelpTest {
                 .contains("--memory");
     }
 
+    /** A manager that refuses a newer database sends people to this section. */
+    @Test
+    void aPageWithTheNameOfACommandFollowsThatCommandsHelp() {
+        assertThat(help("help", "upgrade").out())
+                .startsWith(help("upgrade", "--help").out())
+                .contains("\nUpdate everything\n", "\nGo back\n");
+    }
+
     @Test
     void whatTheManualDoesNotKnowIsSaid() {
         Run run = help("help", "teapots");

@@ -46,6 +46,11 @@ public final class ManualText {
         return lines;
     }
 
+    /** Whether the list has a page of this name. */
+    public boolean isPage(String topic) {
+        return index.stream().anyMatch(page -> page.name().equals(topic));
+    }
+
     /** Whether the trade has this term. */
     public boolean isTerm(String topic) {
         return !terms(topic).isEmpty();
