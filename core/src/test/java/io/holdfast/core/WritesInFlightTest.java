@@ -6,10 +6,14 @@ import io.holdfast.core.health.EndCause;
 import io.holdfast.core.inventory.Boot;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
+import io.holdfast.core.inventory.DiskFormat;
 import io.holdfast.core.inventory.RequestedState;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
+import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.LateWrites;
+import io.holdfast.core.volumes.Volume;
+import io.holdfast.core.volumes.VolumeId;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,12 +185,17 @@ class WritesInFlightTest {
         assertThat(world.state.placements().get(vm).run()).isEqualTo(2);
     }
 
-    @Test
-    void runningVmGetsTheDiskOfAKilledOneOnlyAfterTheWait() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void runningVmGetsTheDiskOfAKilledOneOnlyAfterTheWait(boolean newLeader) {
         Disk former = world.state.vms().get(vm).disks().getFirst();
         world.request(new Request.StopVm(vm, true, 0));
         awaitProof();
         assertThat(world.request(new Request.RemoveVm(vm))).isNull();
+        if (newLeader) {
+            world.restartManager();
+            world.run(1000);
+        }
         Request plug = new Request.PlugDisk(
                 world.on(2).getFirst(),
                 new Disk("more", former.datastore(), former.volume(), former.sizeBytes(), false, former.format()),
@@ -195,6 +204,33 @@ class WritesInFlightTest {
         assertThat(world.request(plug)).extracting(Rejected::code).isEqualTo(Rejected.Code.NOT_NOW);
         world.run(X + 1000);
         assertThat(world.request(plug)).isNull();
+    }
+
+    @Test
+    void runningVmGetsOnlyANewVolumeAtOnceUnderANewLeader() {
+        World nas = World.withDefaults(3, 3, new Datastore.Location.SharedPath("/nas"));
+        Datastore store = nas.state.datastores().get(FakeHost.STORE);
+        assertThat(nas.request(new Request.ChangeDatastore(store.withUsualBound())))
+                .isNull();
+        Request beforeTakeOver = plugOfAddedVolume(nas, "old");
+        nas.restartManager();
+        nas.run(1000);
+
+        assertThat(nas.request(beforeTakeOver))
+                .extracting(Rejected::message)
+                .isEqualTo(Refusal.REJECT_PLUG_LATE_WRITES);
+        assertThat(nas.request(plugOfAddedVolume(nas, "new"))).isNull();
+    }
+
+    private static Request plugOfAddedVolume(World nas, String name) {
+        VolumeId id = new VolumeId(name);
+        Volume volume = new Volume(
+                id, FakeHost.STORE, name, name, false, DiskFormat.RAW, 1 << 20, Volume.Stage.CREATING, "", null);
+        assertThat(nas.request(new Request.AddVolume(volume))).isNull();
+        assertThat(nas.request(new Request.FinishVolume(id, DiskFormat.RAW, 1 << 20, "")))
+                .isNull();
+        Disk disk = new Disk("more", FakeHost.STORE, name, 1 << 20, false, DiskFormat.RAW);
+        return new Request.PlugDisk(nas.on(1).getFirst(), disk, false);
     }
 
     @Test

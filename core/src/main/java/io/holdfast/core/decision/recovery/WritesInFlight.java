@@ -8,6 +8,7 @@ import io.holdfast.core.inventory.HostId;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
+import io.holdfast.core.volumes.Volume;
 import io.holdfast.core.volumes.VolumeIdentity;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +37,9 @@ public final class WritesInFlight {
 
     /** Before the key of a volume whose only writer was known when this leader took over. */
     private static final String KNOWN = "/known/";
+
+    /** Before the key of a volume that was added during the wait for its whole datastore. */
+    private static final String ADDED = "/added/";
 
     /** After a key, before the name of one of several writers that it waits for. No name has this character. */
     static final char BY = '\0';
@@ -97,6 +101,15 @@ public final class WritesInFlight {
                 .forEach(datastore -> begin(turn, datastore, datastore.id().value()));
     }
 
+    /** No former run knows a new volume's file, so a VM that runs may get it while its whole datastore waits. */
+    public static void added(StepDraft turn, Datastore datastore, Volume volume) {
+        String whole = datastore.id().value();
+        if (lasts(turn, whole)) {
+            turn.inFlightUntil = turn.inFlightUntil.plus(
+                    ADDED + key(datastore, volume.file()), Objects.requireNonNull(turn.inFlightUntil.get(whole)));
+        }
+    }
+
     /**
      * Begins the wait before a wake. A run's leases cover all that it writes, also the new volume of a disk that moves.
      *
@@ -156,8 +169,12 @@ public final class WritesInFlight {
 
     /** The wait belongs to the volume, under any of its names: another VM may get the disk. */
     private static String key(Datastore datastore, Disk disk) {
-        VolumeIdentity identity = VolumeIdentity.of(datastore.location(), disk.volume());
-        return datastore.id().value() + "/" + (identity == null ? disk.volume() : identity.volume());
+        return key(datastore, disk.volume());
+    }
+
+    private static String key(Datastore datastore, String volume) {
+        VolumeIdentity identity = VolumeIdentity.of(datastore.location(), volume);
+        return datastore.id().value() + "/" + (identity == null ? volume : identity.volume());
     }
 
     static String key(StepDraft turn, Disk disk) {
@@ -202,18 +219,23 @@ public final class WritesInFlight {
                 (vm, disk) -> !FileLockOut.atStart(turn, vm, host, disk) || lasts(turn, UNSTOPPABLE + key(turn, disk)));
     }
 
-    /** A run that wrote this volume has ended under this leader, and its writes may still land. */
+    /** Writes of a former run may still land on this volume, which a VM that runs is to get. */
     public static boolean linger(StepDraft turn, Disk disk) {
         return turn.datastores().get(disk.datastore()) instanceof Datastore datastore
-                && lasts(turn, key(datastore, disk))
+                && (lasts(turn, key(datastore, disk))
+                        || (hasUnknownWriter(turn, datastore, disk) && !spares(turn, datastore, ADDED, disk)))
                 && !FileLockOut.needless(turn, datastore.id());
     }
 
     /** The wait for the whole datastore lasts, and is not the one of the take-over that has spared this disk. */
     private static boolean hasUnknownWriter(StepDraft turn, Datastore datastore, Disk disk) {
-        String whole = datastore.id().value();
-        return lasts(turn, whole)
-                && !Objects.equals(turn.inFlightUntil.get(whole), turn.inFlightUntil.get(KNOWN + key(datastore, disk)));
+        return lasts(turn, datastore.id().value()) && !spares(turn, datastore, KNOWN, disk);
+    }
+
+    /** A mark counts only for the wait during which it was made, and so ends with it. */
+    private static boolean spares(StepDraft turn, Datastore datastore, String mark, Disk disk) {
+        return Objects.equals(
+                turn.inFlightUntil.get(datastore.id().value()), turn.inFlightUntil.get(mark + key(datastore, disk)));
     }
 
     private static boolean onAnyDisk(StepDraft turn, VmId id, BiPredicate<Vm, Disk> matters) {

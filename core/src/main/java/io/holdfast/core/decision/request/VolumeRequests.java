@@ -12,6 +12,7 @@ import io.holdfast.core.decision.placement.DatastoreSpace;
 import io.holdfast.core.decision.placement.SharedVolumes;
 import io.holdfast.core.decision.placement.UnfinishedDisks;
 import io.holdfast.core.decision.placement.Unverified;
+import io.holdfast.core.decision.recovery.WritesInFlight;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Disk;
 import io.holdfast.core.inventory.DiskFormat;
@@ -99,6 +100,7 @@ final class VolumeRequests {
                 DiskMirrors.obstacle(turn, volume),
                 copied(turn, volume));
         if (unreadable == null) {
+            WritesInFlight.added(turn, datastore, volume);
             turn.put(
                     snapshots > 0 && volume.source() instanceof Volume.Source.Mirror mirror
                             ? volume.madeOf(mirror.to(Volume.Source.Mirror.Step.SNAPSHOTS, ""))
