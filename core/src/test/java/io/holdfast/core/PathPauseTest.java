@@ -2,6 +2,7 @@ package io.holdfast.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.holdfast.core.decision.placement.DatastoreDefinitions;
 import io.holdfast.core.decision.placement.LeaseInForce;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.VmId;
@@ -42,6 +43,16 @@ class PathPauseTest {
     void theTimesThatTheAgentSetsOnIscsiLeaveTheLeaseAlone() {
         pause(3000);
         assertThat(wanted(1)).isEqualTo(LeaseProfile.FAST);
+    }
+
+    @Test
+    void anImportOfTheSanWaitsForTheLongestLease() {
+        pause(30_000);
+
+        Datastore san = world.state.datastores().get(FakeHost.STORE);
+        assertThat(DatastoreDefinitions.none(world.state, san).storage().expiryMillis())
+                .isEqualTo(wanted(1).expiryMillis())
+                .isGreaterThan(wanted(2).expiryMillis());
     }
 
     @Test

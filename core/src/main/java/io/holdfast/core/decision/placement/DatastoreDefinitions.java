@@ -1,6 +1,8 @@
 package io.holdfast.core.decision.placement;
 
+import io.holdfast.core.Now;
 import io.holdfast.core.State;
+import io.holdfast.core.StepDraft;
 import io.holdfast.core.inventory.Datastore;
 import io.holdfast.core.inventory.Vm;
 import io.holdfast.core.inventory.VmId;
@@ -83,6 +85,15 @@ public final class DatastoreDefinitions {
                 datastore.location() instanceof Datastore.Location.San san && san.thin(),
                 datastore.reserved(),
                 datastore.inFlightMillis(),
-                state.cluster().settings().lease().expiryMillis());
+                longestExpiryMillis(state, datastore));
+    }
+
+    /** Slow paths or a slow watchdog lengthen the lease of a single host. */
+    private static int longestExpiryMillis(State state, Datastore datastore) {
+        StepDraft turn = new StepDraft(state, new Now(1, 1));
+        return state.hosts().values().stream()
+                .filter(host -> host.datastores().contains(datastore.id()))
+                .mapToInt(host -> LeaseInForce.of(turn, host.id()).expiryMillis())
+                .reduce(state.cluster().settings().lease().expiryMillis(), Math::max);
     }
 }

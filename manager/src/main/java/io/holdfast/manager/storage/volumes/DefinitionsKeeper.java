@@ -155,6 +155,7 @@ public final class DefinitionsKeeper {
     private static List<Object> sources(State state) {
         return List.of(
                 state.cluster(),
+                state.facts(),
                 state.datastores(),
                 state.volumes(),
                 state.vms(),
