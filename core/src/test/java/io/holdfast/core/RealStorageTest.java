@@ -61,6 +61,7 @@ class RealStorageTest {
         assertThat(nas.state.datastores().get(FakeHost.STORE).location())
                 .isEqualTo(SharedPath.mounted(FakeHost.STORE, export));
         assertThat(Told.alarms(nas)).containsExactly(Message.ALARM_NFS_UNSAFE);
+        assertThat(nas.request(new Request.SetEvacuating(FakeHost.STORE, true))).isNull();
 
         for (NfsMount mount : List.of(three, four)) {
             nas.told = (host, report) -> Told.storage(report, mount, 0);
@@ -68,6 +69,7 @@ class RealStorageTest {
             assertThat(nas.state.datastores().get(FakeHost.STORE).location())
                     .isEqualTo(SharedPath.mounted(FakeHost.STORE, export.withVersion("3")));
         }
+        assertThat(nas.state.datastores().get(FakeHost.STORE).evacuating()).isTrue();
         assertThat(Told.findings(nas)).contains(Finding.MOUNT_UNSAFE);
         assertThat(nas.firstRunsGoOn()).isTrue();
     }

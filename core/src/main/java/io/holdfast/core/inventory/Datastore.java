@@ -204,7 +204,7 @@ public record Datastore(
 
     /** This datastore, reached in another way. */
     public Datastore withLocation(Location other) {
-        return new Datastore(id, name, other, lockOutDriver, expiryProves, inFlightMillis);
+        return new Datastore(id, name, other, lockOutDriver, expiryProves, inFlightMillis, evacuating);
     }
 
     public Datastore withEvacuating(boolean other) {
