@@ -363,6 +363,23 @@ class ClusterChangeTest {
         assertThat(world.get(preview).path("blockers")).isEmpty();
     }
 
+    @Test
+    void aNewAdapterGetsNoMacAddressThatAnotherClusterUses() {
+        String vm = "/vms/" + world.stoppedVm();
+        String adapter = "{'network': 'business'}";
+        String mac = world.must("POST", vm + "/nics", adapter).at("/nics/0/mac").asText();
+        world.must("DELETE", vm + "/nics/" + mac, "");
+        world.must(
+                "POST",
+                "/vms",
+                "{'cluster': 'gen2', 'name': 'twin', 'cpuCores': 1, 'memoryBytes': 67108864, 'disks': [{'datastore':"
+                        + " 'fresh', 'sizeBytes': 1048576}], 'nics': [{'network': 'business', 'mac': '" + mac + "'}]}");
+
+        assertThat(world.must("POST", vm + "/nics", adapter).at("/nics/0/mac").asText())
+                .startsWith("52:54:00:")
+                .isNotEqualTo(mac);
+    }
+
     /** Two clusters usually share their networks. */
     @Test
     void anImportKeepsNoMacAddressThatAnotherClusterUses() {

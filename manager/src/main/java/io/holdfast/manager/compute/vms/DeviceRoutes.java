@@ -17,8 +17,10 @@ import io.holdfast.core.inventory.VmId;
 import io.holdfast.core.placement.Placement;
 import io.holdfast.core.text.Refusal;
 import io.holdfast.core.volumes.Volume;
+import io.holdfast.manager.frame.Frame;
 import io.holdfast.manager.frame.engine.Answer;
 import io.holdfast.manager.frame.engine.ClusterLoop;
+import io.holdfast.manager.frame.engine.Clusters;
 import io.holdfast.manager.frame.http.Answers;
 import io.holdfast.manager.frame.http.Directory;
 import io.holdfast.manager.frame.http.Route;
@@ -56,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * told, for every proof must cover it. All else is stored only after the host has done it.
  */
 public final class DeviceRoutes {
+    private final Clusters clusters;
     private final Directory directory;
     private final Writes writes;
     private final VmView view;
@@ -66,22 +69,16 @@ public final class DeviceRoutes {
     private final RunChanges.Filters filters;
 
     public DeviceRoutes(
-            Directory directory,
-            Writes writes,
-            VmView view,
-            DiskLook look,
-            VolumeWorks works,
-            HostCalls hosts,
-            RunChanges runs,
-            RunChanges.Filters filters) {
+            Frame frame, VmView view, DiskLook look, VolumeWorks works, RunChanges runs, RunChanges.Filters filters) {
         this.filters = filters;
         this.runs = runs;
-        this.directory = directory;
-        this.writes = writes;
+        clusters = frame.clusters();
+        directory = frame.directory();
+        writes = frame.writes();
         this.view = view;
         this.look = look;
         this.works = works;
-        this.hosts = hosts;
+        hosts = frame.calls();
     }
 
     /** Its operations. */
@@ -301,11 +298,11 @@ public final class DeviceRoutes {
         var found = directory.guest(context.pathParam("vm"));
         Vm vm = found.thing();
         Fields fields = Fields.of(context.body());
-        Set<String> taken = new HashSet<>();
-        found.loop().state().vms().values().forEach(other -> other.nics().forEach(nic -> taken.add(nic.mac())));
         Nic asked = new Nic(
                 fields.text("network"),
-                fields.text("mac", NewVm.mac(vm.id(), vm.nics().size(), taken)),
+                fields.text(
+                        "mac",
+                        new MacPool(clusters.states()).next(vm.id(), vm.nics().size())),
                 fields.flag("connected", true));
         fields.end();
         String mac = NetworkAddress.mac(asked.mac());

@@ -43,14 +43,11 @@ import io.holdfast.manager.storage.volumes.VolumeWorks;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -82,13 +79,11 @@ public final class NewVm {
     /** Of the new volumes; empty: they are plain. */
     private String keyId = "";
 
-    /** @throws ProblemException a field is wrong, by itself */
-    public NewVm(VmId id, Fields fields, State state) {
-        this(id, fields, state, List.of(state));
-    }
-
-    /** @param all the clusters whose names a derived name avoids */
-    NewVm(VmId id, Fields fields, State state, Collection<State> all) {
+    /**
+     * @param all the clusters whose names and MAC addresses it avoids
+     * @throws ProblemException a field is wrong, by itself
+     */
+    public NewVm(VmId id, Fields fields, State state, Collection<State> all) {
         this.id = id;
         origin = id.toString();
         this.state = state;
@@ -101,7 +96,7 @@ public final class NewVm {
                         .filter(other -> !other.id().equals(id))
                         .map(Vm::name));
         String folder = folder(fields);
-        Vm plain = BroughtAlong.apply(fields, customized(read(fields), fields), state, all);
+        Vm plain = BroughtAlong.apply(fields, customized(read(fields, new MacPool(all)), fields), state, all);
         snapshotPlan = BroughtAlong.snapshotPlan(fields, id);
         vm = NewOrigin.apply(state, fields, plain, cloned != null, doubts::add)
                 .but()
@@ -282,7 +277,7 @@ public final class NewVm {
         return Directory.destination(state, fields, "folder");
     }
 
-    private Vm read(Fields fields) {
+    private Vm read(Fields fields, MacPool macs) {
         TemplateVm deployed = TemplateVm.of(state, fields);
         Vm original = fields.has("copyOf")
                 ? Directory.vmIn(state, "copyOf", fields.text("copyOf")).atNextStart()
@@ -308,7 +303,7 @@ public final class NewVm {
         for (Fields disk : fields.objects("disks")) {
             disks.add(disk(ids.hasNext() ? askedId(ids.next(), disks) : freeId(disks), disk));
         }
-        List<Nic> nics = nics(fields, model);
+        List<Nic> nics = nics(fields, model, macs);
         Boot from = boot(fields, inherited.boot());
         Template template =
                 deployed != null ? deployed.template() : model == null ? template(fields) : Template.of(model, null);
@@ -443,16 +438,14 @@ public final class NewVm {
     }
 
     /** Each card gets an address of its own, that of a copy too. */
-    private List<Nic> nics(Fields fields, @Nullable Vm model) {
+    private List<Nic> nics(Fields fields, @Nullable Vm model, MacPool macs) {
         List<Nic> nics = new ArrayList<>();
-        Set<String> taken = new HashSet<>();
-        state.vms().values().forEach(other -> other.nics().forEach(nic -> taken.add(nic.mac())));
         for (Fields nic : fields.objects("nics")) {
-            nics.add(GuestDeviceFields.nic(nic, nic.text("mac", mac(id, nics.size(), taken))));
+            nics.add(GuestDeviceFields.nic(nic, nic.text("mac", macs.next(id, nics.size()))));
             nic.end();
         }
         if (model != null && !fields.has("nics")) {
-            model.nics().forEach(nic -> nics.add(nic.withMac(mac(id, nics.size(), taken))));
+            model.nics().forEach(nic -> nics.add(nic.withMac(macs.next(id, nics.size()))));
         }
         if (fields.flag("disconnected", false)) {
             nics.replaceAll(nic -> nic.withConnected(false));
@@ -572,20 +565,5 @@ public final class NewVm {
         return VolumeWorks.volume(
                         unique, datastore, VolumeNames.free(state, name, disk, unique), image, there, sizeBytes)
                 .encryptedWith(keyId);
-    }
-
-    /**
-     * In QEMU's own range of addresses, from the VM's id, or the next one that is free: with thousands of VMs two ids
-     * do give the same.
-     */
-    public static String mac(VmId id, int index, Set<String> taken) {
-        int number = UUID.fromString(id.value()).hashCode() + index;
-        String mac;
-        do {
-            mac = String.format(
-                    Locale.ROOT, "52:54:00:%02x:%02x:%02x", (number >> 16) & 0xff, (number >> 8) & 0xff, number & 0xff);
-            number++;
-        } while (taken.contains(mac));
-        return mac;
     }
 }

@@ -57,16 +57,7 @@ public final class VmsFeature {
         frame.serve(new RestartRoutes(frame.directory(), frame.writes(), view, admission).routes());
         frame.serve(new OperationRoutes(frame.directory()).routes());
         frame.serve(new MoveTargetRoutes(frame.directory()).routes());
-        frame.serve(new DeviceRoutes(
-                        frame.directory(),
-                        frame.writes(),
-                        view,
-                        look,
-                        volumes.works(),
-                        frame.calls(),
-                        volumes.runs(),
-                        filters)
-                .routes());
+        frame.serve(new DeviceRoutes(frame, view, look, volumes.works(), volumes.runs(), filters).routes());
         frame.serve(new OperatingSystemRoutes().routes());
         ScreenRoutes screens =
                 new ScreenRoutes(frame.directory(), frame.sessions(), frame.doorkeeper(), frame.workers());

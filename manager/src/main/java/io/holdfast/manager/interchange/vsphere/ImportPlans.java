@@ -97,7 +97,12 @@ record ImportPlans(Imports.Parts parts, ReadinessDesk readiness) {
     }
 
     NewVm read(Fields fields, State state) {
-        return new NewVm(new VmId(UUID.randomUUID().toString()), fields, state).imported();
+        return new NewVm(
+                        new VmId(UUID.randomUUID().toString()),
+                        fields,
+                        state,
+                        parts.frame().clusters().states())
+                .imported();
     }
 
     /** Only there can a volume be an overlay. */

@@ -18,7 +18,7 @@ import io.holdfast.core.volumes.Volume;
 import io.holdfast.manager.availability.readiness.AdmissionControl;
 import io.holdfast.manager.compute.vmdefinition.Inheritance;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
-import io.holdfast.manager.compute.vms.NewVm;
+import io.holdfast.manager.compute.vms.MacPool;
 import io.holdfast.manager.compute.vms.StaticAddresses;
 import io.holdfast.manager.compute.vms.VmText;
 import io.holdfast.manager.frame.engine.Answer;
@@ -49,12 +49,10 @@ import io.javalin.http.Context;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -406,17 +404,11 @@ public record BackupRoutes(
 
     /** Under its own name a VM keeps the addresses that are free. */
     private Vm connected(Vm vm, String formerName, String network, boolean disconnected) {
-        Set<String> taken = tasks.clusters().states().stream()
-                .flatMap(state -> state.vms().values().stream())
-                .flatMap(other -> other.nics().stream())
-                .map(Nic::mac)
-                .collect(Collectors.toCollection(HashSet::new));
+        MacPool macs = new MacPool(tasks.clusters().states());
         List<Nic> nics = new ArrayList<>();
         for (Nic nic : vm.nics()) {
-            String mac = vm.name().equals(formerName) && !taken.contains(nic.mac())
-                    ? nic.mac()
-                    : NewVm.mac(vm.id(), nics.size(), taken);
-            taken.add(mac);
+            String mac =
+                    vm.name().equals(formerName) && macs.take(nic.mac()) ? nic.mac() : macs.next(vm.id(), nics.size());
             nics.add(new Nic(
                     network.isEmpty() ? nic.network() : network, mac, nic.connected() && !disconnected, nic.model()));
         }

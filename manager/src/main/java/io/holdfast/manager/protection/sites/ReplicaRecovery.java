@@ -18,6 +18,7 @@ import io.holdfast.core.placement.Placement;
 import io.holdfast.core.sites.SiteRequest;
 import io.holdfast.manager.compute.vmdefinition.Inheritance;
 import io.holdfast.manager.compute.vmdefinition.VmDefinition;
+import io.holdfast.manager.compute.vms.MacPool;
 import io.holdfast.manager.compute.vms.RecoveredSeed;
 import io.holdfast.manager.compute.vms.VmText;
 import io.holdfast.manager.frame.commit.Commits;
@@ -25,7 +26,6 @@ import io.holdfast.manager.frame.engine.ClusterLoop;
 import io.holdfast.manager.frame.problem.ProblemException;
 import io.holdfast.manager.frame.problem.Texts;
 import io.holdfast.manager.frame.problem.Words;
-import io.holdfast.manager.frame.store.SecretBox;
 import io.holdfast.manager.frame.tasks.NewTask;
 import io.holdfast.manager.frame.tasks.Progress;
 import io.holdfast.manager.frame.tasks.Task;
@@ -38,10 +38,8 @@ import io.holdfast.manager.protection.sites.peers.PeerSite;
 import io.holdfast.manager.storage.volumes.SnapshotWorks;
 import io.holdfast.manager.storage.volumes.VolumeWorks;
 import io.holdfast.protocol.peersite.VmWord;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -370,20 +368,13 @@ final class ReplicaRecovery {
 
     /** Nothing takes it for its original: it has the task's id, other MAC addresses, and no link. */
     private Vm asNew(Vm vm) {
+        VmId id = new VmId(task.id());
+        MacPool macs = new MacPool(sites.frame().clusters().states());
         List<Nic> nics = vm.nics().stream()
-                .map(nic -> new Nic(
-                        nic.network(),
-                        "52:54:00:"
-                                + HexFormat.ofDelimiter(":")
-                                        .formatHex(
-                                                SecretBox.hmac(task.id().getBytes(StandardCharsets.UTF_8), nic.mac()),
-                                                0,
-                                                3),
-                        false,
-                        nic.model()))
+                .map(nic -> new Nic(nic.network(), macs.next(id, 0), false, nic.model()))
                 .toList();
         return vm.but()
-                .id(new VmId(task.id()))
+                .id(id)
                 .name(order.newName())
                 .displayName("")
                 .biosUuid("")
